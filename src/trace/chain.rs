@@ -13,7 +13,7 @@ use crate::clean::clean;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver};
 use crate::facts::tables::{AttachmentRow, PodRow};
 use crate::facts::{Facts, Gap, Select, kinds};
-use crate::needs::needs;
+use crate::hop::hops;
 use crate::objects::kube::{Claim, CsiNode, Lease, PersistentVolume, Pod, StorageClass};
 use crate::say;
 use crate::status::{Phase, status};
@@ -180,9 +180,9 @@ fn provisioner(facts: &Facts<'_>, driver: &str, is_bound: bool, asking: &mut Ask
     let broken = if is_bound { WEAK } else { BROKEN };
     let unknown = |why| Link::new(Part::Provisioner, driver, State::Unknown, why);
     let mut services = |of: &Subject| {
-        asking.ask(needs(facts, of).and_then(|mut it| match it.unknown.pop() {
-            Some(unknown) if it.services.is_empty() => Err(Gap::Unknown(unknown)),
-            _ => Ok(it.services),
+        asking.ask(hops(facts, of).and_then(|mut it| match it.unknown.pop() {
+            Some(unknown) if it.next.is_empty() => Err(Gap::Unknown(unknown)),
+            _ => Ok(it.next),
         }))
     };
     let controller = match services(&Subject::object(kinds::CSI_DRIVER, "", driver)) {

@@ -13,8 +13,8 @@ use crate::cluster::csi::node_mounts::on_node;
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, Select, Unknown, both, kinds, optional};
+use crate::hop::hops;
 use crate::lang::phrase;
-use crate::needs::needs;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
@@ -112,8 +112,8 @@ fn describe(Status { state, error, .. }: Status) -> Text {
 /// The conclusion for the worst of its Ceph volumes and buckets.
 fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Conclusion, Gap> {
     let subject = Subject::of::<Pod>(&pod.metadata);
-    let (own, needs) = both(status(facts, &subject), needs(facts, &subject))?;
-    let each = facts.each(&needs.services, |facts, service| {
+    let (own, hops) = both(status(facts, &subject), hops(facts, &subject))?;
+    let each = facts.each(&hops.next, |facts, service| {
         let followed = match service {
             Subject::Object { name, .. } if service.is(kinds::CLAIM) => of_volume(facts, pod, name),
             Subject::Object { ns, name, .. } if service.is(kinds::BUCKET_CLAIM) => of_named_obc(facts, ns, name),

@@ -13,8 +13,8 @@ use crate::check::{Evidence, Text};
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Fact, Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
+use crate::hop::hops;
 use crate::lang::phrase;
-use crate::needs::needs;
 use crate::objects::kube::Pod;
 use crate::obstacles;
 use crate::page::Ink;
@@ -237,10 +237,10 @@ impl Walk<'_, '_> {
 
     /// Also collects its settings, and the edges that cannot be read.
     fn services(&mut self, subject: &Subject, unknown: &mut Vec<Part>) -> Vec<Subject> {
-        let needs = needs(self.facts, subject).map_err(|gap| unknown.extend(self.edge(gap))).unwrap_or_default();
-        unknown.extend(needs.unknown.into_iter().filter_map(|it| self.edge(Gap::Unknown(it))));
-        self.path.settings.extend(needs.settings);
-        needs.services
+        let hops = hops(self.facts, subject).map_err(|gap| unknown.extend(self.edge(gap))).unwrap_or_default();
+        unknown.extend(hops.unknown.into_iter().filter_map(|it| self.edge(Gap::Unknown(it))));
+        self.path.settings.extend(hops.set_by);
+        hops.next
     }
 
     fn part(&mut self, subject: &Subject) -> Part {

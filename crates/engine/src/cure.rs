@@ -2,6 +2,7 @@
 
 pub(crate) mod ceph_commands;
 pub mod commands;
+pub(crate) mod controller_network;
 pub(crate) mod csi_errors;
 mod culprit;
 pub(crate) mod kept_away;

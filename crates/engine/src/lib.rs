@@ -14,14 +14,13 @@
 //! - `references`: what names what, and the names that resolve to nothing.
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
 //! - [`usage`]: who owns the space, and which OSD is slow.
-//! - `hop`: the tests of a request's hops.
-//! - [`needs`]: what a subject depends on.
+//! - [`hop`]: the hops that follow a subject, and their tests.
 //! - [`status`]: whether a subject is current, in progress or failed.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`cure`]: the commands and remedies that several checks offer.
+//! - [`route`]: the hops of a request, a mon, an OSD or a disk in order, up to the first that fails.
 //! - [`findings`]: the findings that the checks of several areas report in the same way.
 //! - [`checks`]: one file a check, below its area and above its own parts, and the list of all.
-//! - [`route`]: the hops of a request, a mon, an OSD or a disk in order, up to the first that fails.
 //! - [`inspect`]: one inspection of a node, on request.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
@@ -51,11 +50,10 @@ pub mod degraded;
 pub mod diagnosis;
 pub mod findings;
 pub mod hazards;
-mod hop;
+pub mod hop;
 pub mod inspect;
 pub mod lookup;
 mod movement;
-pub mod needs;
 pub mod obstacles;
 pub mod overview;
 pub mod reading;

@@ -43,10 +43,11 @@ mod removed;
 mod scheduler;
 mod scope;
 mod search;
-mod silence;
 mod stale_token;
 pub(crate) mod tailor;
 mod trust;
+mod untested;
+mod walks;
 
 use std::collections::BTreeSet;
 
@@ -65,7 +66,7 @@ use crate::check::proof::is_looked_for;
 use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, Proof, RuledOut, Severity};
 use crate::cluster::error_lines::innermost;
 use crate::facts::{Fact, Facts, Gap, both};
-use crate::needs;
+use crate::hop;
 use crate::reads::Reads;
 use crate::shell::Command;
 use crate::state::State;
@@ -184,7 +185,7 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
     findings.iter().for_each(|(_, it)| _ = reads.take(errors::of_awaited(facts, it)));
     let counted = findings.iter().filter(|(check, it)| it.severity > Severity::Info && !check.about_sight);
     for (check, finding) in counted.take(AT_MOST) {
-        needs::path(facts, &subjects(state(check, finding), finding), &mut reads);
+        hop::path(facts, &subjects(state(check, finding), finding), &mut reads);
     }
     for (_, finding) in findings.iter().filter(|(_, it)| it.severity > Severity::Info) {
         reads.take(actions::read(facts, &finding.remedy));

@@ -1,11 +1,11 @@
 //! The hops of a request, each tested from the pod that makes it, up to the first that fails.
 //!
-//! The checks report from the same tests, so a walk after a diagnosis reads little that is new.
+//! The checks of mons, OSDs, disks and requests report from these tests, and the walk decides what a message may claim.
 
-mod disk;
-mod mon;
+pub(crate) mod disk;
+pub(crate) mod mon;
 mod mount;
-mod osd;
+pub(crate) mod osd;
 mod pvc;
 mod resource;
 
@@ -13,18 +13,21 @@ use crate::check::Text;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, kinds, optional};
 pub use crate::hop::Outcome;
-use crate::hop::connect::probe;
-use crate::hop::faults;
+use crate::hop::connect::{Probed, probe};
 use crate::hop::requester::Requester;
+use crate::hop::{external, faults, secret};
+use crate::knowledge::HopTest;
 use crate::objects::kube::Pod;
-use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
-/// Whether the walk of a mon or an OSD that waits for its peers also connects to them, which may take seconds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Connections {
+/// Where a walk gets the results of its connections, which may take seconds.
+#[derive(Clone, Copy)]
+pub enum Connections<'p> {
     Tested,
+    /// Those that a diagnosis has made, if any.
+    Known(Option<&'p Probed<'p>>),
+    /// They are left out.
     Skipped,
 }
 
@@ -53,6 +56,8 @@ pub struct Hop {
     pub outcome: Outcome,
     /// The command that repeats its test, if that has failed.
     pub repeat: Option<String>,
+    /// The name by which a fact refers to it.
+    test: Option<HopTest>,
 }
 
 #[derive(Clone, Debug)]
@@ -62,11 +67,13 @@ pub struct Route {
     pub hops: Vec<Hop>,
     /// It is of a request that waits, even if no hop has failed.
     pub is_request: bool,
+    /// The pods that its connections start from.
+    pub(crate) requesters: Vec<String>,
 }
 
 impl Route {
     pub(crate) fn new(subject: Text) -> Self {
-        Self { subject, hops: Vec::new(), is_request: false }
+        Self { subject, hops: Vec::new(), is_request: false, requesters: Vec::new() }
     }
 
     /// Whether its last hop has not passed, and is known.
@@ -81,7 +88,7 @@ impl Route {
                 Err(Gap::NotInstalled(_)) => None,
                 tested => optional(tested)?,
             };
-            self.hops.push(Hop { name, outcome: outcome.unwrap_or(Outcome::Unknown), repeat: None });
+            self.hops.push(Hop { name, outcome: outcome.unwrap_or(Outcome::Unknown), repeat: None, test: None });
         }
         Ok(self)
     }
@@ -96,32 +103,70 @@ impl Route {
         Ok(route)
     }
 
+    /// The same, for a test that can refute a fact.
+    fn then_test(self, it: HopTest, command: String, test: impl FnOnce() -> Result<Outcome, Gap>) -> Result<Self, Gap> {
+        let at = self.hops.len();
+        let mut route = self.then_by(it.name(), command, test)?;
+        if let Some(hop) = route.hops.get_mut(at) {
+            hop.test = Some(it);
+        }
+        Ok(route)
+    }
+
+    fn then_secret(self, facts: &Facts<'_>, ns: &str, name: &str) -> Result<Self, Gap> {
+        let test = HopTest::Secret { ns: ns.to_owned(), name: name.to_owned() };
+        self.then_test(test, secret::repeat(ns, name), || secret::exists(facts, ns, name).map(Outcome::of))
+    }
+
     /// From the pod of a daemon that waits for its peers.
-    fn then_peers<'s>(self, facts: &Facts<'s>, pod: Option<&'s PodRow>, are: Connections) -> Result<Self, Gap> {
-        match pod.filter(|_| are == Connections::Tested).map(Requester::daemon) {
-            Some(from) => self.then_connects(facts, std::slice::from_ref(&from), &["mon"]),
+    fn then_peers<'s>(self, facts: &Facts<'s>, pod: Option<&'s PodRow>, are: Connections<'_>) -> Result<Self, Gap> {
+        match pod.map(Requester::daemon) {
+            Some(from) => self.then_connects(facts, std::slice::from_ref(&from), &["mon"], are),
             None => Ok(self),
         }
     }
 
     /// One hop for each kind of daemon that these pods connect to.
-    fn then_connects<'s>(mut self, facts: &Facts<'s>, from: &[Requester<'s>], to: &[&str]) -> Result<Self, Gap> {
-        if self.has_stopped() {
+    fn then_connects<'s>(
+        mut self,
+        facts: &Facts<'s>,
+        from: &[Requester<'s>],
+        to: &[&str],
+        are: Connections<'_>,
+    ) -> Result<Self, Gap> {
+        if self.has_stopped() || matches!(are, Connections::Skipped) {
             return Ok(self);
         }
-        let is_own = facts.cluster().is_ok_and(|it| !it.external && !it.without_rook);
-        let probed = if is_own && !from.is_empty() { optional(probe(facts, &[], from))? } else { None };
+        self.requesters.extend(from.iter().map(|it| it.pod.name.clone()));
+        let cluster = facts.cluster().ok().filter(|it| !it.without_rook && !from.is_empty());
+        let (mut tested, mut tried) = (None, None);
+        match (cluster, are) {
+            (Some(cluster), _) if cluster.external => tried = optional(external::connect(facts, from))?,
+            (Some(_), Connections::Tested) => tested = optional(probe(facts, &[], from))?,
+            _ => {}
+        }
+        let probed = if let Connections::Known(probed) = are { probed } else { tested.as_ref() };
         for kind in to {
+            let own = probed.map(|it| faults::of_hop(it, from, kind));
             let (outcome, repeat) =
-                probed.as_ref().map_or((Outcome::Unknown, None), |it| faults::of_hop(it, from, kind));
-            self = self.then_by(say!("connects to {}", kind), repeat.unwrap_or_default(), || Ok(outcome))?;
+                own.or(tried.as_ref().map(|it| it.of_hop(kind))).unwrap_or((Outcome::Unknown, None));
+            self = self.then_test(HopTest::Connects((*kind).to_owned()), repeat.unwrap_or_default(), || Ok(outcome))?;
         }
         Ok(self)
+    }
+
+    pub(crate) fn has_passed(&self, test: &HopTest) -> bool {
+        self.hops.iter().any(|it| it.test.as_ref() == Some(test) && it.outcome == Outcome::Passed)
+    }
+
+    /// Whether the request gets through to Ceph, and no hop explains why it waits.
+    pub(crate) fn is_clear(&self) -> bool {
+        !self.has_stopped() && self.has_passed(&HopTest::Connects("mon".into()))
     }
 }
 
 /// Of a mon or an OSD; of a node's disk that has not become an OSD; or of a PVC, a pod, an OBC or one of Rook's resources that waits for Ceph.
-pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections) -> Result<Option<Route>, Gap> {
+pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections<'_>) -> Result<Option<Route>, Gap> {
     let facts = &facts.fresh();
     let has_daemons = facts.cluster().is_ok_and(|it| !it.external && !it.without_rook);
     let read = match subject {
@@ -131,15 +176,13 @@ pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections) -> Res
         }
         Subject::Object { name, .. } if has_daemons && subject.is(kinds::NODE) => disk::walk(facts, name),
         Subject::Object { ns, name, .. } if subject.is(kinds::CLAIM) => {
-            request(facts, subject, || pvc::walk(facts, ns, name))
+            request(facts, subject, || pvc::walk(facts, ns, name, connections))
         }
         Subject::Object { ns, name, .. } if subject.is(kinds::POD) => {
-            request(facts, subject, || mount::walk(facts, ns, name, None))
+            request(facts, subject, || mount::walk(facts, ns, name, None, connections))
         }
-        Subject::Object { kind, ns, name }
-            if kind.group == kinds::CEPH_CLUSTER.group || subject.is(kinds::BUCKET_CLAIM) =>
-        {
-            request(facts, subject, || resource::walk(facts, *kind, ns, name).map(Some))
+        Subject::Object { kind, ns, name } if is_walked(subject) && *kind != kinds::NODE => {
+            request(facts, subject, || resource::walk(facts, *kind, ns, name, connections).map(Some))
         }
         _ => Ok(None),
     };
@@ -149,7 +192,9 @@ pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections) -> Res
 /// The same for one PVC of a pod.
 pub fn of_mount(facts: &Facts<'_>, pod: &Pod, pvc: &str) -> Result<Option<Route>, Gap> {
     let (facts, ns, name) = (&facts.fresh(), &pod.metadata.namespace, &pod.metadata.name);
-    let read = request(facts, &Subject::of::<Pod>(&pod.metadata), || mount::walk(facts, ns, name, Some(pvc)));
+    let read = request(facts, &Subject::of::<Pod>(&pod.metadata), || {
+        mount::walk(facts, ns, name, Some(pvc), Connections::Tested)
+    });
     Ok(optional(read)?.flatten())
 }
 
@@ -161,5 +206,17 @@ fn request(
     match status::status(facts, subject)?.phase {
         Phase::Current | Phase::NotFound => Ok(None),
         _ => Ok(walk()?.map(|route| Route { is_request: true, ..route })),
+    }
+}
+
+/// Whether [`of`] has a walk for subjects of its kind.
+pub(crate) fn is_walked(subject: &Subject) -> bool {
+    match subject {
+        Subject::Daemon { kind, .. } => ["mon", "osd"].contains(&kind.as_str()),
+        Subject::Object { kind, .. } => {
+            [kinds::NODE, kinds::CLAIM, kinds::POD, kinds::BUCKET_CLAIM].contains(kind)
+                || kind.group == kinds::CEPH_CLUSTER.group
+        }
+        _ => false,
     }
 }

@@ -28,7 +28,7 @@ use self::waits::Wait;
 use crate::check::{Evidence, Text};
 use crate::cluster::kube::leases;
 use crate::facts::{Facts, Gap, Unknown, Why, kinds, optional};
-use crate::needs::{follow, path, services};
+use crate::hop::{follow, next, path};
 use crate::reads::{Reads, is_unrecorded};
 use crate::subject::{Subject, metadata};
 use crate::{say, time};
@@ -227,7 +227,7 @@ fn own(facts: &Facts<'_>, subject: &Subject, of_part: OfPart) -> Result<Status, 
 fn worst_part(facts: &Facts<'_>, subject: &Subject, of_part: OfPart) -> Result<Option<Status>, Gap> {
     const PARTS: usize = 24;
     let mut reads = Reads::default();
-    let parts = services(facts, subject, &mut reads)
+    let parts = next(facts, subject, &mut reads)
         .into_iter()
         .filter(|it| it.is(kinds::POD) || matches!(it, Subject::Daemon { .. }));
     let parts =
@@ -242,8 +242,8 @@ fn worst_part(facts: &Facts<'_>, subject: &Subject, of_part: OfPart) -> Result<O
 fn awaited(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<(Option<Subject>, Option<Unknown>), Gap> {
     let mut reads = Reads::default();
     let needs = match time::older(facts, own.since, time::RECOVERY) {
-        true => services(facts, subject, &mut Reads::default()).into_iter().filter(|it| it.is(kinds::NODE)).collect(),
-        false => follow(facts, std::slice::from_ref(subject), services, &mut reads).split_off(1),
+        true => next(facts, subject, &mut Reads::default()).into_iter().filter(|it| it.is(kinds::NODE)).collect(),
+        false => follow(facts, std::slice::from_ref(subject), next, &mut reads).split_off(1),
     };
     let tried = own.error.as_ref().and_then(|it| it.at).or(own.since);
     let is_awaited = |need: &Subject, it: &Status| match it.phase {

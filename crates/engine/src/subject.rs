@@ -1,4 +1,4 @@
-//! Anything that has a [status](crate::status) or that something [needs](crate::needs).
+//! Anything that has a [status](crate::status) or is a [hop](crate::hop) of a request.
 
 pub(crate) mod metadata;
 pub(crate) mod of_finding;

@@ -8,8 +8,8 @@ use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
 use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::mount_hangs::mounts;
-use crate::checks::csi::volume_missing;
 use crate::checks::csi::volume_unusable::ready_pods;
+use crate::checks::csi::{snapshot_missing, volume_missing};
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::cluster::csi::events::pvcs_named;
@@ -43,7 +43,7 @@ pub struct Verified {
     pub stores: Share,
     pub quotas: Share,
     pub users: Share,
-    /// The bundle lacks VolumeSnapshots.
+    /// The VolumeSnapshots or their contents were not read.
     pub lacks_snapshots: bool,
 }
 
@@ -85,7 +85,8 @@ pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
             obcs.map(|all| all.iter().filter(|it| bucket_quota_reached::has_quota(it)).count()),
         ),
         users: Share::at_most(SAMPLE, users.map(|all| all.iter().filter(|it| it.spec["quotas"].is_object()).count())),
-        lacks_snapshots: matches!(facts.list::<VolumeSnapshot>(None, Select::all()), Err(Gap::Unknown(_))),
+        lacks_snapshots: matches!(facts.list::<VolumeSnapshot>(None, Select::all()), Err(Gap::Unknown(_)))
+            || is_incomplete(&snapshot_missing::CHECK),
         daemons: are_daemons_ready(facts).unwrap_or(false)
             && degraded.degradations.iter().all(|it| it.daemon.is_none()),
         pvcs: are_pvcs_bound(facts).unwrap_or(false) && !is_reported(findings, kinds::CLAIM),

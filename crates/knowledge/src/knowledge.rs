@@ -1,6 +1,6 @@
 //! Product knowledge: what messages mean, what creates an object, where a field is really set.
 //!
-//! The facts are in `knowledge/<product>/<topic>.yaml`, each with an id and a source. `build.rs` compiles them into an
+//! The facts are in `facts/<product>/<topic>.yaml`, each with an id and a source. `build.rs` compiles them into an
 //! index; `docs/knowledge.md` describes the format.
 
 mod condition;
@@ -40,7 +40,7 @@ pub use pattern::{Pattern, Sentence, Words};
 use rank::Match;
 pub use rank::{Rank, RankKey};
 pub use refusals::first_complaints;
-pub use refutation::{Refutation, Scope};
+pub use refutation::{HopTest, Refutation, Scope};
 pub use releases::{Product, Releases, Versions, version};
 pub use run::{commands, steps};
 pub use site::load_directory;
@@ -131,7 +131,9 @@ impl Message {
             Subject::Named { kind, .. } => Some(format!("{kind} {}", it.field())),
             _ => None,
         });
-        match Vec::from_iter(places) {
+        let mut places = Vec::from_iter(places);
+        places.dedup();
+        match places {
             places if places.is_empty() => cure,
             places => say!("{}. See {}", cure, places.join(", ")),
         }

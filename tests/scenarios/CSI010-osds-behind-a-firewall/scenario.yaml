@@ -20,4 +20,4 @@ write:
     parameters: {clusterID: rook-ceph-external, pool: kube-rbd, csi.storage.k8s.io/provisioner-secret-name: rook-csi-rbd-provisioner, csi.storage.k8s.io/provisioner-secret-namespace: rook-ceph-external}
 expect:
   finds:
-    - {code: CSI010, says: ["the OSDs are most likely unreachable from here", "ports 6800 to 7568", "OSDs are up, on"]}
+    - {code: CSI010, reason: osds-unreachable, confidence: medium, says: ["probably because the OSDs are unreachable from here", "ports 6800 to 7568", "OSDs are up, on"]}

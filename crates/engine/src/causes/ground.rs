@@ -13,8 +13,8 @@ use crate::cluster::kube::refusal::refusal;
 use crate::cluster::names::{grouped, has_name};
 use crate::facts::Facts;
 use crate::facts::kinds;
+use crate::hop;
 use crate::lang::Text;
-use crate::needs;
 use crate::reads::Reads;
 use crate::state::{Reach, State};
 use crate::subject::Subject;
@@ -104,7 +104,7 @@ impl<'g> Ground<'g> {
         }
         let path = self.paths[effect].get_or_init(|| {
             let mut reads = Reads::default();
-            let path = needs::path(self.facts, &subjects(placed.state(), &placed.finding), &mut reads);
+            let path = hop::path(self.facts, &subjects(placed.state(), &placed.finding), &mut reads);
             (reads.failed.is_empty() || path.iter().any(|it| it.is(kinds::STORAGE_CLASS))).then_some(path)
         });
         let is_its = |subject: &Subject| match subject {

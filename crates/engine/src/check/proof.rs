@@ -39,7 +39,7 @@ impl Finding {
         self.proof(check, cited).into()
     }
 
-    fn proof(&self, check: &Check, cited: Option<&Failure>) -> Option<Proof> {
+    pub(crate) fn proof(&self, check: &Check, cited: Option<&Failure>) -> Option<Proof> {
         let is_tested = self.remedy.basis == Basis::Tested;
         Some(match (self.claim?, cited) {
             (claim @ (Proof::Inferred | Proof::Message), _) => claim,

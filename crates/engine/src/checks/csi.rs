@@ -31,7 +31,7 @@ pub mod volume_operation_failing;
 pub mod volume_stuck_attached;
 pub mod volume_unusable;
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::Remedy;
@@ -59,11 +59,6 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
         );
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
-}
-
-/// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
-fn patch_driver(ns: &str, driver: &str, spec: Value) -> Command {
-    Mutation::patch(Object::new("drivers.csi.ceph.io", ns, driver), json!({"spec": spec})).into()
 }
 
 fn delete_pods<'n>(ns: &str, names: impl IntoIterator<Item = &'n str>) -> Command {

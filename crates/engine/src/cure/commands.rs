@@ -88,3 +88,8 @@ pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass
         .step(Command::changes(export).on_external_ceph().when("with the flags of the first import"))
         .step(Command::changes(". import-external-cluster.sh").when("here, after pasting what that prints"))
 }
+
+/// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
+pub(crate) fn patch_driver(ns: &str, driver: &str, spec: Value) -> Command {
+    Mutation::patch(Object::new("drivers.csi.ceph.io", ns, driver), json!({"spec": spec})).into()
+}

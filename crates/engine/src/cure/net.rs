@@ -36,3 +36,11 @@ pub(crate) fn change_daemon_set(remedy: Remedy, pod: &Pod, change: Command) -> R
     let summary = say!("{}; the pods on other nodes follow the DaemonSet's updateStrategy", remedy.summary);
     Remedy { summary, ..remedy }.step(change).step(delete(pod).note("a rolling update may have replaced it already"))
 }
+
+/// Opens Ceph's ports on the hosts of an external cluster.
+pub(crate) fn open_provider_ports() -> [Command; 2] {
+    [
+        Command::changes("firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph").on("each host of the provider").when("if firewalld closes them"),
+        Command::changes("pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1").on_external_ceph().when("with the firewall of Proxmox VE"),
+    ]
+}

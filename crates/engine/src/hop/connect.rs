@@ -21,7 +21,7 @@ const NODES: usize = 4;
 /// Daemons that are probed from their own pods.
 const DAEMONS: usize = 5;
 /// A requester connects to one OSD on each of so many nodes.
-const OSD_NODES: usize = 16;
+pub(super) const OSD_NODES: usize = 16;
 /// Nothing listens on the discard port, so "connection refused" shows that the address is reachable.
 pub(crate) const CLOSED_PORT: u16 = 9;
 
@@ -60,14 +60,14 @@ impl<'s> Origin<'s> {
     }
 }
 
-pub(crate) struct Probed<'s> {
-    pub endpoints: Vec<Endpoint<'s>>,
+pub struct Probed<'s> {
+    pub(crate) endpoints: Vec<Endpoint<'s>>,
     /// The daemons come first.
-    pub origins: Vec<Origin<'s>>,
-    pub unread: Vec<Unknown>,
+    pub(crate) origins: Vec<Origin<'s>>,
+    pub(crate) unread: Vec<Unknown>,
 }
 
-fn key(address: SocketAddr) -> String {
+pub(super) fn key(address: SocketAddr) -> String {
     format!("{} {}", address.ip(), address.port())
 }
 
@@ -111,9 +111,7 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let others = Vec::from_iter(others.into_iter().flatten().flatten().filter(|it| it.is_well() && is_usable(it)));
     let filesystems = if is_wanted("mds") && !others.is_empty() { optional(aside.fs_dump()) } else { Ok(None) };
     let open = |rows: &[&'s PodRow]| facts.each(rows.to_vec(), |facts, row| facts.pod(&row.ns, &row.name));
-    let clients = facts.each(from.iter().copied(), |facts, it| {
-        Ok(Access::all_of(facts.pod(&it.pod.ns, &it.pod.name)?).find(|access| access.container.name == it.container))
-    });
+    let clients = facts.each(from.iter().copied(), |facts, it| it.access(facts));
     let map = optional(facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS));
     let ((((hosts, pairs), mon_pods), (others, clients)), (map, (dump, filesystems))) = both(
         both(both(both(open(&chosen), open(&pairs)), open(&mon_rows)), both(open(&others), clients)),

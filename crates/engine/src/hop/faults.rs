@@ -216,11 +216,11 @@ fn is_narrower(path: &Way, interface: &Interface, origins: &[Origin<'_>]) -> boo
         && origins.iter().any(|origin| origin.seen.ways.iter().any(|way| is_wide(origin, way)))
 }
 
-fn connects(way: &Way) -> bool {
+pub(super) fn connects(way: &Way) -> bool {
     way.error.is_empty()
 }
 
 /// Whether the other end never answered.
-fn is_lost(way: &Way) -> bool {
+pub(super) fn is_lost(way: &Way) -> bool {
     !connects(way) && way.error != "refused" && way.error != "not tried"
 }

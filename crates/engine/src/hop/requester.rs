@@ -3,6 +3,7 @@
 use crate::check::{ObjectRef, Place, Text};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::csi::{driver_object, node_mounts};
+use crate::cluster::node::node_access::Access;
 use crate::cluster::rook::daemons::daemon_of;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::tables::PodRow;
@@ -46,6 +47,11 @@ impl<'s> Requester<'s> {
     /// It is tested in whichever of its containers runs.
     pub fn daemon(pod: &'s PodRow) -> Self {
         Self { role: Role::Daemon, pod, container: String::new() }
+    }
+
+    /// Its container, if that runs.
+    pub fn access(&self, facts: &Facts<'s>) -> Result<Option<Access<'s>>, Gap> {
+        Ok(Access::all_of(facts.pod(&self.pod.ns, &self.pod.name)?).find(|it| it.container.name == self.container))
     }
 
     pub fn name(&self) -> Text {

@@ -1,7 +1,7 @@
 //! A possible cause of a finding, and the one ranking that chooses among them.
 
 use super::{looked, names};
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Reason, Remedy, Text};
+use crate::check::{Confidence, Evidence, Finding, ObjectRef, Proof, Reason, Remedy, Text};
 use crate::facts::{Facts, Gap};
 use crate::knowledge::{Fault, Meaning, Message, Origin, Words};
 
@@ -11,15 +11,22 @@ pub(crate) struct Candidate {
     pub(super) cause: Cause,
     /// Supporting evidence, strongest first. Empty for the check, whose evidence is in the finding.
     pub(super) evidence: Vec<Evidence>,
-    pub(super) rank: Rank,
+    /// `None` if it names no cause: a symptom, or a message that has many.
+    pub(super) proof: Option<Proof>,
+    pub(super) hop: Hop,
+    /// The check has chosen its message among those of the object.
+    pub(super) is_chosen: bool,
+    /// A restart would not end it.
+    pub(super) lasts: bool,
 }
 
 #[derive(Clone)]
 pub(super) enum Cause {
     /// The check's summary. The reason is `None` if it names no cause.
-    Check { reason: Option<Reason>, cites_fact: bool },
-    /// A known message, and the versions that it is limited to if the running one is not known.
-    Message { meaning: Meaning, versions: Option<Text> },
+    Check { reason: Option<Reason>, cites_fact: bool, has_fix: bool },
+    /// A known message, and the versions that it is limited to if the running one is not known. It is unconfirmed if its
+    /// object's walk has passed, and nothing else shows its cause.
+    Message { meaning: Meaning, versions: Option<Text>, is_unconfirmed: bool },
     /// An object that is not there, and who creates it.
     Missing(ObjectRef, &'static Origin),
     /// A bug of the running version that logs nothing.
@@ -28,68 +35,53 @@ pub(super) enum Cause {
     Rule { id: &'static str, cause: Text, remedy: Box<Remedy> },
 }
 
-/// Compared field by field, in this order.
+/// Where its evidence is on the path of the request that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Rank {
-    pub specificity: Specificity,
-    pub confidence: Confidence,
-    pub proximity: Proximity,
-    /// A restart would not end it.
-    pub lasts: bool,
+pub(super) enum Hop {
+    /// In what only watches the object: the operator, or Ceph's health checks.
+    Previous,
+    Own,
+    /// In what serves it: the driver, a slow daemon, the node, or the program that its error refers to.
+    Next,
 }
 
-/// How much a candidate says about the cause.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Specificity {
-    /// The check has neither a cause nor a fix.
-    Symptom,
-    /// A message that has many causes.
-    Generic,
-    /// The check has a cause or a fix.
-    Check,
-    /// One cause, behind what the check has seen.
-    Specific,
-}
-
-/// Where the evidence was found, from far to near.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Proximity {
-    /// Ceph's health detail, which describes symptoms.
-    Health,
-    /// The log of the operator that manages the object.
-    Operator,
-    /// The status, Events and logs of the failing object.
-    Object,
-    /// The check's selection from these.
-    Quoted,
-    /// An object that suffers from the fault, or the log that an error refers to.
-    Referenced,
-    /// The component that serves the failing request: the driver of the volume, the slow daemon.
-    Backend,
-}
-
-/// The best of all candidates; the first of equals.
+/// A cause behind the check's finding, by its proof and then by its hop; else the check's own answer; else a generic message.
+/// Of equals the first.
 pub(super) fn choose<'c>(own: &'c Candidate, others: &'c [Candidate]) -> &'c Candidate {
-    others.iter().fold(own, |best, other| if other.rank > best.rank { other } else { best })
+    let best = others.iter().rev().max_by_key(|it| it.rank());
+    best.filter(|it| it.is_specific() || !own.is_answer()).unwrap_or(own)
 }
 
 impl Candidate {
-    pub(super) fn specific(cause: Cause, evidence: Evidence, confidence: Confidence, proximity: Proximity) -> Self {
-        let lasts = confidence == Confidence::High;
-        Self {
-            cause,
-            evidence: vec![evidence],
-            rank: Rank { specificity: Specificity::Specific, confidence, proximity, lasts },
-        }
+    pub(super) fn new(cause: Cause, evidence: Evidence, proof: Proof, hop: Hop) -> Self {
+        let lasts = matches!(proof, Proof::Tested | Proof::Read);
+        Self { cause, evidence: vec![evidence], proof: Some(proof), hop, is_chosen: false, lasts }
     }
 
     pub(super) fn of_consequence(&self) -> Self {
-        Self { rank: Rank { proximity: Proximity::Referenced, ..self.rank }, ..self.clone() }
+        Self { hop: Hop::Next, ..self.clone() }
+    }
+
+    pub(super) fn confidence(&self) -> Confidence {
+        self.proof.into()
+    }
+
+    pub(super) fn rank(&self) -> (Confidence, Hop, bool, bool) {
+        (self.confidence(), self.hop, self.is_chosen, self.lasts)
+    }
+
+    pub(super) fn is_confirmed(&self) -> bool {
+        self.confidence() == Confidence::High
+    }
+
+    /// Whether it has a cause or a fix.
+    pub(super) fn is_answer(&self) -> bool {
+        self.proof.is_some() || matches!(self.cause, Cause::Check { has_fix: true, .. })
     }
 
     /// Whether it names one cause that the check did not know.
     pub fn is_specific(&self) -> bool {
-        self.rank.specificity == Specificity::Specific
+        self.proof.is_some() && !matches!(self.cause, Cause::Check { .. })
     }
 
     /// Whether it is the stock text of a health code, which restates the symptom.
@@ -101,7 +93,7 @@ impl Candidate {
     }
 
     pub(super) fn is_lasting(&self) -> bool {
-        self.is_specific() && self.rank.lasts
+        self.is_specific() && self.lasts
     }
 
     pub(super) fn reason(&self) -> Option<Reason> {
@@ -155,25 +147,42 @@ impl Candidate {
 mod tests {
     use super::*;
 
-    fn candidate(specificity: Specificity, confidence: Confidence, proximity: Proximity, lasts: bool) -> Candidate {
-        let cause = Cause::Check { reason: None, cites_fact: false };
-        Candidate { cause, evidence: Vec::new(), rank: Rank { specificity, confidence, proximity, lasts } }
+    fn check(proof: Option<Proof>, has_fix: bool) -> Candidate {
+        let cause = Cause::Check { reason: None, cites_fact: false, has_fix };
+        Candidate { cause, evidence: Vec::new(), proof, hop: Hop::Own, is_chosen: false, lasts: false }
+    }
+
+    fn rule(proof: Option<Proof>, hop: Hop, lasts: bool) -> Candidate {
+        let cause =
+            Cause::Rule { id: "x", cause: crate::say!("x"), remedy: Box::new(Remedy::guided(crate::say!("x"))) };
+        Candidate { cause, evidence: Vec::new(), proof, hop, is_chosen: false, lasts }
     }
 
     #[test]
     fn each_key_outranks_the_next() {
-        use {Confidence::*, Proximity::*, Specificity::*};
         let ascending = [
-            candidate(Generic, Low, Backend, true),
-            candidate(Check, Low, Quoted, false),
-            candidate(Specific, Medium, Operator, true),
-            candidate(Specific, Medium, Object, false),
-            candidate(Specific, Medium, Object, true),
-            candidate(Specific, High, Health, false),
+            rule(None, Hop::Next, true),
+            rule(Some(Proof::Message), Hop::Previous, true),
+            rule(Some(Proof::Message), Hop::Own, false),
+            rule(Some(Proof::Message), Hop::Own, true),
+            Candidate { is_chosen: true, ..rule(Some(Proof::Message), Hop::Own, false) },
+            rule(Some(Proof::Message), Hop::Next, false),
+            rule(Some(Proof::Tested), Hop::Previous, false),
         ];
         for pair in ascending.windows(2) {
-            assert_eq!(choose(&pair[0], &pair[1..]).rank, pair[1].rank);
-            assert_eq!(choose(&pair[1], &pair[..1]).rank, pair[1].rank);
+            for others in [pair.to_vec(), vec![pair[1].clone(), pair[0].clone()]] {
+                assert_eq!(choose(&check(None, true), &others).rank(), pair[1].rank());
+            }
         }
+    }
+
+    #[test]
+    fn generic_message_outranks_only_a_symptom() {
+        let generic = [rule(None, Hop::Next, true)];
+        let is_chosen = |own: Candidate| choose(&own, &generic).hop == Hop::Next;
+        assert_eq!(
+            [check(None, false), check(None, true), check(Some(Proof::Message), false)].map(is_chosen),
+            [true, false, false]
+        );
     }
 }

@@ -1,14 +1,17 @@
 //! A name in an object of the finding that resolves to nothing, as a candidate for its cause.
 
-use super::candidate::{Candidate, Cause, Proximity, Specificity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::changes::has_word;
-use crate::check::{Basis, Confidence, Culprit, Finding, Flaw, Referent, Remedy, ValueSource};
+use crate::check::{Basis, Culprit, Finding, Flaw, Proof, Referent, Remedy, ValueSource};
 use crate::facts::{Facts, Gap, optional};
 use crate::references;
 
 const OPENED: usize = 4;
 
 pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate) -> Result<Vec<Candidate>, Gap> {
+    if best.is_confirmed() {
+        return Ok(Vec::new());
+    }
     let objects = finding.objects.iter().filter_map(|it| Some((references::kind_of(it)?, it))).take(OPENED);
     let read = facts.each(objects, |facts, (kind, object)| {
         let whole = facts.whole(*kind, &object.namespace, &object.name)?;
@@ -17,15 +20,14 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
     let culprits = optional(read)?.into_iter().flat_map(|it| it.seen).flat_map(|(_, all)| all);
     let candidates = culprits.filter(|it| it.flaw == Flaw::Missing).map(|it| candidate(finding, it));
     // A name that no error quotes may be wrong and yet not be this fault: it explains only what nothing else does.
-    let is_open = best.rank.specificity < Specificity::Check;
-    Ok(candidates.filter(|it| is_open || it.rank.confidence == Confidence::High).collect())
+    let is_open = !best.is_answer();
+    Ok(candidates.filter(|it| is_open || it.is_confirmed()).collect())
 }
 
 fn candidate(finding: &Finding, mut culprit: Culprit) -> Candidate {
     let name = culprit.name();
     let is_quoted = finding.evidence.iter().any(|it| it.source().is_message() && misses(&it.excerpt, &name));
-    let (confidence, proximity) =
-        if is_quoted { (Confidence::High, Proximity::Object) } else { (Confidence::Medium, Proximity::Health) };
+    let (proof, hop) = if is_quoted { (Proof::Read, Hop::Own) } else { (Proof::Inferred, Hop::Previous) };
     // A device class is always picked.
     let meant = culprit.nearest().filter(|it| is_typo(&name, it) && culprit.referent != Some(Referent::DeviceClass));
     if let Some(meant) = meant.map(str::to_owned) {
@@ -34,7 +36,7 @@ fn candidate(finding: &Finding, mut culprit: Culprit) -> Candidate {
     }
     let remedy = Box::new(Remedy { basis: Basis::Likely, ..culprit.remedy() });
     let cause = Cause::Rule { id: "reference-dangling", cause: culprit.cause(), remedy };
-    Candidate::specific(cause, culprit.evidence(), confidence, proximity)
+    Candidate::new(cause, culprit.evidence(), proof, hop)
 }
 
 /// Whether an error says that this name is missing. A name such as `zone` can be in any message by chance.

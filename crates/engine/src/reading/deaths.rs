@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::observations::Observation;
-use crate::check::{Confidence, Evidence, Remedy, Source, Text};
+use crate::check::{Evidence, Proof, Remedy, Source, Text};
 use crate::cluster::rook::operator::{OPERATOR, upgrade};
 use crate::cure::commands::ceph_call;
 use crate::facts::{Facts, Gap};
@@ -24,7 +24,7 @@ pub(super) fn candidate(facts: &Facts<'_>, observations: &[Observation]) -> Resu
     let field = if container == OPERATOR { field_read(&functions, &facts.ceph_cluster()?.spec.all) } else { None };
     let (cause, remedy) = died(facts, container, function, field);
     let cause = Cause::Rule { id: "stack-trace", cause, remedy: Box::new(remedy) };
-    Ok(Some(Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Object)))
+    Ok(Some(Candidate::new(cause, evidence, Proof::Inferred, Hop::Own)))
 }
 
 /// A program that aborts in its own code has a bug there, which a field may trigger, or was given corrupt data.

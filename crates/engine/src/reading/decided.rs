@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::names;
+use super::walks::Walks;
 use crate::check::{Evidence, Finding, ObjectRef, Source, Text};
 use crate::cluster::names::is_name;
 use crate::cure::known;
@@ -26,6 +27,7 @@ pub(super) enum Verdict {
 pub(super) fn test(
     facts: &Facts<'_>,
     finding: &Finding,
+    walks: &Walks<'_, '_>,
     evidence: &Evidence,
     meaning: &mut Meaning,
 ) -> Result<Verdict, Gap> {
@@ -61,6 +63,11 @@ pub(super) fn test(
                 .filter(|map| map.num_osds > 0 && map.num_up_osds == map.num_osds)
                 .map(|map| say!("all {} OSDs are up", map.num_osds)),
             Refutation::VolumeExists => optional(found_volume(facts, words.get("pv")))?.flatten(),
+            Refutation::Hop(test) => {
+                let test = test.filled(&words);
+                let route = walks.of(evidence)?.filter(|it| it.has_passed(&test));
+                route.map(|it| say!("{}: {}", it.subject, say!("{} {}", "✔", test.name())))
+            }
             Refutation::PodsReady { ns, labels } => ready(facts, &filled(ns, &words), &filled(labels, &words))?,
         };
         if let Some(because) = because {

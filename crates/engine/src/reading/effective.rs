@@ -1,8 +1,8 @@
 //! Candidates from the effective value of a limit, and the place that sets it.
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Cause, Hop};
 use crate::action::{Mutation, Object};
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy};
 use crate::cluster::kube::limit_range;
 use crate::cluster::kube::limit_range::{DefaultLimit, default_limit, too_small};
 use crate::cluster::kube::pods::delete;
@@ -30,12 +30,11 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
             pod.containers().find_map(|(container, status)| {
                 let end = status.filter(|it| !it.ready)?.terminated().filter(|end| end.got_sigkill())?;
                 // A kill has other causes too.
-                let confidence = if end.is_oom_killed() { Confidence::High } else { Confidence::Medium };
-                Some((default_limit(pod, container)?, confidence))
+                let proof = if end.is_oom_killed() { Proof::Read } else { Proof::Inferred };
+                Some((default_limit(pod, container)?, proof))
             })
         };
-        let (DefaultLimit { limit, note, .. }, confidence) =
-            too_small(pod).map(|it| (it, Confidence::High)).or_else(killed)?;
+        let (DefaultLimit { limit, note, .. }, proof) = too_small(pod).map(|it| (it, Proof::Read)).or_else(killed)?;
         let ns = &pod.metadata.namespace;
         let remedy = Remedy::proved(say!(
             "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
@@ -44,11 +43,11 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
         .step(delete(pod).after_that());
         let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
         let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };
-        Some(Candidate::specific(
+        Some(Candidate::new(
             cause,
             Evidence::field(&ObjectRef::pod(pod), limit_range::ANNOTATION, note),
-            confidence,
-            Proximity::Backend,
+            proof,
+            Hop::Next,
         ))
     })
 }
@@ -71,10 +70,10 @@ pub(super) fn ceph_option(facts: &Facts<'_>, finding: &Finding, best: &Candidate
     let remedy = Remedy::proved(say!("remove {} from {}, or give it a unit", name, place)).steps(steps);
     let cause = say!("{} is set to {} bytes for {}", name, option.value, section);
     let evidence = Evidence::ceph("config dump", format!("{section} {name} {}", option.value));
-    Ok(Some(Candidate::specific(
+    Ok(Some(Candidate::new(
         Cause::Rule { id: "option-unit", cause, remedy: Box::new(remedy) },
         evidence,
-        Confidence::High,
-        Proximity::Backend,
+        Proof::Read,
+        Hop::Next,
     )))
 }

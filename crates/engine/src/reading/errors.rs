@@ -13,7 +13,7 @@ use crate::cluster::error_lines::{innermost, is_error, shape};
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::log_levels::is_fault;
 use crate::facts::{Facts, Gap, LogLine, kinds};
-use crate::needs::{follow, services};
+use crate::hop::{follow, next};
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::reads::Reads;
 use crate::status::{Phase, status};
@@ -173,7 +173,7 @@ fn failing_containers<'s>(facts: &Facts<'_>, pod: &'s Pod) -> Vec<&'s ContainerS
 
 /// The errors in the status of the failed objects that the subjects need, the deepest first.
 fn on_path(facts: &Facts<'_>, subjects: &[Subject], reads: &mut Reads) -> Vec<Evidence> {
-    let path = follow(facts, subjects, services, reads);
+    let path = follow(facts, subjects, next, reads);
     let has_own_error = |it: &&Subject| it.kind().is_some_and(|it| ![kinds::POD, kinds::CEPH_CLUSTER].contains(&it));
     let objects = path.iter().filter(|it| !subjects.contains(it)).filter(has_own_error).take(OBJECTS);
     let failed = Vec::from_iter(objects.filter_map(|it| reads.take(status(facts, it))));

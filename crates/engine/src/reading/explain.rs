@@ -1,6 +1,6 @@
 //! Writes the chosen candidate into a finding: the cause, its evidence, its remedy and how sure that is.
 
-use super::candidate::{Candidate, Cause, Specificity};
+use super::candidate::{Candidate, Cause};
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, looked, only_looks, other_program};
 use crate::action::{Mutation, Object};
@@ -28,14 +28,14 @@ impl Analysis {
         let best = self.best();
         for candidate in std::iter::once(&self.own).chain(&self.others) {
             let chosen = std::ptr::eq(candidate, best);
-            tracing::debug!(reason = candidate.reason().map(|it| it.id), rank = ?candidate.rank, chosen, "candidate");
+            tracing::debug!(reason = candidate.reason().map(|it| it.id), rank = ?candidate.rank(), chosen, "candidate");
         }
         for RuledOut { cause, because } in &self.ruled_out {
             tracing::debug!(cause = cause.english(), because = because.english(), "ruled out");
         }
         finding.explanation = Explanation {
-            confidence: best.rank.confidence,
-            reason: best.reason().filter(|_| best.rank.confidence > Confidence::Low),
+            confidence: best.confidence(),
+            reason: best.reason().filter(|_| best.confidence() > Confidence::Low),
             alternatives: self.alternatives(facts, finding),
             ruled_out: self.ruled_out.iter().take(KEPT).cloned().collect(),
             ..Explanation::default()
@@ -43,7 +43,7 @@ impl Analysis {
         best.write(facts, finding);
         finding.evidence.splice(finding.evidence.len().min(1)..finding.evidence.len().min(1), self.measured.clone());
         finding.remedy = finding.remedy.clone().with_option(self.recovery.clone());
-        if best.rank.confidence == Confidence::Low {
+        if best.confidence() == Confidence::Low {
             finding.remedy = finding.remedy.clone().steps(self.by_hand.iter().take(2).cloned());
         }
         if let Some(error) = self.error.clone().filter(|_| !best.is_specific()) {
@@ -54,24 +54,24 @@ impl Analysis {
 
     /// For any other finding: its wording stays as the check wrote it.
     pub fn rate(&self, finding: &mut Finding) {
-        let (confidence, reason) = (self.own.rank.confidence, self.own.reason());
+        let (confidence, reason) = (self.own.confidence(), self.own.reason());
         finding.explanation = Explanation { confidence, reason, ..Explanation::default() };
     }
 
     /// Other specific causes; and generic ones where nothing is established.
     fn alternatives(&self, facts: &Facts<'_>, finding: &Finding) -> Vec<Alternative> {
         let best = self.best();
-        let is_open = best.rank.confidence == Confidence::Low;
+        let is_open = best.confidence() == Confidence::Low;
         // Another reading of the same message is only a worse one.
         let is_rival = |it: &&Candidate| is_open || (it.is_specific() && it.evidence.first() != best.evidence.first());
         let mut rivals: Vec<&Candidate> = self.others.iter().filter(is_rival).collect();
-        rivals.sort_by_key(|it| std::cmp::Reverse(it.rank));
+        rivals.sort_by_key(|it| std::cmp::Reverse(it.rank()));
         let mut seen = Vec::from_iter(best.reason().filter(|_| !is_open));
         let described = rivals.into_iter().filter_map(|rival| {
             let reason = rival.reason().filter(|reason| !seen.contains(reason))?;
             seen.push(reason.clone());
             let (cause, remedy) = rival.describe(facts, finding)?;
-            let (confidence, evidence) = (rival.rank.confidence, rival.evidence.first()?.clone());
+            let (confidence, evidence) = (rival.confidence(), rival.evidence.first()?.clone());
             Some(Alternative { cause, confidence, reason, evidence, remedy: remedy.summary })
         });
         finding.explanation.alternatives.iter().cloned().chain(described).take(KEPT).collect()
@@ -84,13 +84,14 @@ impl Candidate {
         let words = || self.words(facts, finding);
         Some(match &self.cause {
             Cause::Check { .. } => return None,
-            Cause::Message { meaning, versions } => {
+            Cause::Message { meaning, versions, is_unconfirmed } => {
                 let (message, words) = (meaning.message, words());
                 let cause = message.means.text(&words);
                 let cause = versions.as_ref().map_or(cause.clone(), |versions| say!("{} (in {})", cause, versions));
                 let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
                 let remedy =
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
+                let remedy = if *is_unconfirmed { remedy.without_changes() } else { remedy };
                 let field = self.evidence.first().and_then(|it| looked::field(facts, finding, it, message, &words));
                 let is_unread = field.is_none() && facts.ceph_cluster().is_err();
                 let summary = if is_unread { message.cure_with_fields(&words) } else { remedy.summary };
@@ -107,7 +108,7 @@ impl Candidate {
     pub(super) fn write(&self, facts: &Facts<'_>, finding: &mut Finding) {
         let Some((cause, remedy)) = self.describe(facts, finding) else {
             if matches!(self.cause, Cause::Check { cites_fact: true, .. })
-                && self.rank.confidence == Confidence::Medium
+                && self.confidence() == Confidence::Medium
                 && let Own(joint @ Joint::Colon, _) = &mut finding.summary.cause
             {
                 *joint = Joint::Probably;
@@ -134,7 +135,7 @@ impl Candidate {
             finding.remedy = Remedy { withheld: finding.remedy.withheld.take(), ..remedy };
         }
         // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
-        if self.rank.specificity == Specificity::Specific && !confirms {
+        if self.is_specific() && !confirms {
             let broken = finding.summary.clone();
             finding.summary = if self.only_defines_health_code() && broken.symptom != pasted_error::unattributed() {
                 let is_health_code = |it: &&String| it.chars().all(|it| it.is_ascii_uppercase() || it == '_');
@@ -142,7 +143,7 @@ impl Candidate {
                 let symptom = headline.into_iter().fold(broken.sentence(), Text::with_headline);
                 Summary::from(symptom).with(Found(Joint::Colon, cause))
             } else {
-                because(broken, cause, self.rank.confidence)
+                because(broken, cause, self.confidence())
             };
         }
         if self.lacks_lease() {
@@ -195,6 +196,15 @@ impl Remedy {
             self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
         Self { changes, ..self }
+    }
+
+    /// Keeps its reads, and the commands of a user's own fact.
+    fn without_changes(mut self) -> Self {
+        if self.steps.iter().any(Command::is_from_own_fact) {
+            return self;
+        }
+        self.steps.retain(|it| it.only_reads() && !it.follows());
+        Self { changes: Vec::new(), ..self }
     }
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.

@@ -73,6 +73,7 @@ fn of_field(
     if *whole == Value::Null {
         return Ok(Vec::new());
     }
+    let field = &field.filled(words);
     let values = field.values(&whole);
     // The broken object may be of a different kind than the fact expects, and then has no such field.
     let is_reported = !values.is_empty() || field.subject != Subject::Object;

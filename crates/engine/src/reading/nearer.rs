@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::candidate::Proximity;
+use super::candidate::Hop;
 use super::observations::{Observation, PODS, gather, labels, lately, logged, of_controller};
 use crate::check::{Finding, Place};
 use crate::cluster::log_levels::is_fault;
@@ -27,7 +27,7 @@ pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<V
         _ => Ok(Vec::new()),
     };
     let said = gather([of_volumes(facts, finding), of_state])?;
-    Ok(said.into_iter().map(|observation| observation.at(Proximity::Backend)).collect())
+    Ok(said.into_iter().map(|observation| observation.at(Hop::Next)).collect())
 }
 
 /// Programs log `see kube-ovn-controller logs to find errors`. Such names are Deployments or DaemonSets, and their pods'
@@ -57,7 +57,7 @@ pub(super) fn of_named_logs(
         gather(near.map(|row| {
             let log = facts.log(ns, &row.name, &container.name)?;
             let said = logged(lately(log), ns, &row.name, &container.name);
-            Ok(said.into_iter().map(|observation| observation.at(Proximity::Referenced)).collect())
+            Ok(said.into_iter().map(|observation| observation.at(Hop::Next)).collect())
         }))
     }))
 }

@@ -8,9 +8,9 @@ mod networks;
 mod sysctls;
 mod volumes;
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::observations::Observation;
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Proof, Remedy, Text};
 use crate::cluster::node::node_access;
 use crate::cluster::node::node_access::Access;
 use crate::facts::inspect::node::NodeOutput;
@@ -124,7 +124,7 @@ impl<'s> Node<'_, 's> {
 /// A cause that was read on the node.
 fn proved(id: &'static str, cause: Text, remedy: Remedy, evidence: Evidence) -> Option<Inspected> {
     let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
-    let candidate = Candidate::specific(cause, evidence, Confidence::High, Proximity::Backend);
+    let candidate = Candidate::new(cause, evidence, Proof::Tested, Hop::Next);
     Some(Inspected { candidates: vec![candidate], ..Inspected::default() })
 }
 

@@ -2,8 +2,8 @@
 
 use jiff::SignedDuration;
 
-use super::candidate::Proximity;
-use super::{mounted, related, scheduler, silence};
+use super::candidate::Hop;
+use super::{mounted, related, scheduler};
 use crate::activity::{OperatorLog, last_edit_or_success, of_event, still_retried};
 use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
 use crate::cluster::csi::csi_plugins::plugins;
@@ -24,7 +24,7 @@ use crate::time;
 /// A message, and where it was found.
 pub(super) struct Observation {
     pub evidence: Evidence,
-    pub proximity: Proximity,
+    pub hop: Hop,
     /// The container whose status it is.
     pub container: Option<String>,
     /// The message as it applies to the object, if that is not the quotation.
@@ -57,7 +57,7 @@ impl Observation {
     pub fn of(evidence: &Evidence) -> Self {
         Self {
             evidence: evidence.clone(),
-            proximity: Proximity::Object,
+            hop: Hop::Own,
             container: None,
             applied: None,
             is_aside: false,
@@ -67,8 +67,8 @@ impl Observation {
         }
     }
 
-    pub fn at(self, proximity: Proximity) -> Self {
-        Self { proximity, ..self }
+    pub fn at(self, hop: Hop) -> Self {
+        Self { hop, ..self }
     }
 
     /// The text that facts are matched against.
@@ -211,7 +211,7 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
         .init_container_statuses
         .iter()
         .filter(|_| is_read)
-        .map(|status| Ok(silence::of(facts, pod, status)?.into_iter().collect()));
+        .map(|status| Ok(of_silent(facts, pod, status)?.into_iter().collect()));
     let further = gather(logs.chain(refused).chain(steps).chain(hanging).chain([events_of(facts, &object)]))?;
     said.extend(further);
     Ok(said)
@@ -366,7 +366,7 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>
     let since = if object.kind == "CephCluster" { None } else { last_edit_or_success(facts, object)? };
     let index = OperatorLog::new(facts, log);
     let said = index.current(facts, said.filter(|line| line.at >= since && !index.has_stopped(&line.text)))?;
-    let observation = |line| Observation::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
+    let observation = |line| Observation::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Hop::Previous);
     Ok(said.into_iter().map(observation).collect())
 }
 
@@ -375,4 +375,27 @@ fn as_operator_says(deployment: &str) -> Vec<String> {
     deployment
         .strip_prefix("rook-ceph-osd-")
         .map_or_else(|| vec![deployment.to_owned()], |id| related::daemon("osd", id))
+}
+
+/// Longer than any step takes that ends.
+pub(super) const LONG: SignedDuration = SignedDuration::from_mins(4);
+
+/// Longer than mons with a quorum take to answer.
+const NO_ANSWER: SignedDuration = SignedDuration::from_secs(30);
+
+/// How the shell traces a call of the Ceph CLI.
+pub(super) const CEPH_CALL: &str = "+ ceph ";
+
+/// The last line of an unfinished init container, if that is long ago: it waits for what that line has requested.
+fn of_silent(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Result<Option<Observation>, Gap> {
+    let age = |since| facts.now().duration_since(since);
+    let running = status.state.running.as_ref().and_then(|running| running.started_at);
+    if status.ready || status.restart_count > 0 || running.is_none_or(|since| age(since) < NO_ANSWER) {
+        return Ok(None);
+    }
+    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
+    let Some(line) = facts.log(ns, name, &status.name)?.lines.last() else { return Ok(None) };
+    let patience = if line.text.starts_with(CEPH_CALL) { NO_ANSWER } else { LONG };
+    let silent_for = line.at.map(age).filter(|silent_for| *silent_for >= patience);
+    Ok(silent_for.map(|_| Observation { silent_for, ..Observation::of(&Evidence::log(ns, name, &status.name, line)) }))
 }

@@ -1,10 +1,11 @@
 //! The candidates that one message yields: known facts, a denied permission, a missing object, a blocked connection.
 
-use super::candidate::{Candidate, Cause, Proximity, Rank, Specificity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
+use super::walks::Walks;
 use super::{Analysis, deleted_account, egress_policy, host_path, names, redundant, scope};
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
+use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy, RuledOut, Source, Text, named};
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::kube::refusal::{Refusal, granted, refusal};
 use crate::cluster::rook::installation::precedes_first_mon;
@@ -25,6 +26,7 @@ const DISTINCT: usize = 40;
 pub(super) fn add(
     facts: &Facts<'_>,
     finding: &Finding,
+    walks: &Walks<'_, '_>,
     observation: &Observation,
     versions: &Versions,
     analysis: &mut Analysis,
@@ -41,10 +43,10 @@ pub(super) fn add(
         analysis.rule_out(Some(RuledOut { cause: denied.words(), because: say!("its roles grant it now") }));
         return Ok(());
     }
-    let known = known(facts, finding, observation, versions, analysis)?;
+    let known = known(facts, finding, walks, observation, versions, analysis)?;
     let rule = |id, (cause, remedy): (Text, Remedy)| {
         let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
-        Candidate::specific(cause, observation.evidence.clone(), Confidence::High, observation.proximity)
+        Candidate::new(cause, observation.evidence.clone(), Proof::Read, observation.hop)
     };
     let denied = refusal(observation.text()).filter(|_| !knowledge::all().is_normal(observation.text()));
     let denied = match denied {
@@ -69,12 +71,13 @@ pub(super) fn add(
         let cause = say!("its node ran out of memory, as it has no limit of its own");
         let cause = Cause::Rule { id: "killed-without-limit", cause, remedy: Box::new(remedy) };
         let evidence = observation.evidence.clone();
-        analysis.others.push(Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Health));
+        analysis.others.push(Candidate::new(cause, evidence, Proof::Inferred, Hop::Previous));
     }
     // A looser match of the same line says more only if it is more certain.
     let mut surest = None;
-    for candidate in known.into_iter().map(|meaning| of_fact(meaning, observation, versions, denied.is_some())) {
-        let certainty = Some((candidate.rank.specificity, candidate.rank.confidence));
+    for meaning in known {
+        let candidate = of_fact(meaning, observation, walks, versions, denied.is_some())?;
+        let certainty = Some(candidate.confidence());
         if certainty > surest {
             surest = certainty;
             analysis.others.push(candidate);
@@ -128,6 +131,7 @@ fn is_of_system_account(facts: &Facts<'_>, denied: &Refusal<'_>, observation: &O
 fn known(
     facts: &Facts<'_>,
     finding: &Finding,
+    walks: &Walks<'_, '_>,
     observation: &Observation,
     versions: &Versions,
     analysis: &mut Analysis,
@@ -141,7 +145,7 @@ fn known(
         if survivors.iter().any(|it| it.message.overrides.contains(&meaning.message.id)) {
             continue;
         }
-        let verdict = decided::test(facts, finding, &observation.evidence, &mut meaning)?;
+        let verdict = decided::test(facts, finding, walks, &observation.evidence, &mut meaning)?;
         if matches!(verdict, Verdict::NotApplicable) {
             continue;
         }
@@ -184,7 +188,13 @@ fn ignores_output(message: &Message, text: &str) -> bool {
     output.is_some_and(|it| message.says.find(it).is_none()) && !message.seen.contains("exit status")
 }
 
-fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_denied: bool) -> Candidate {
+fn of_fact(
+    meaning: Meaning,
+    observation: &Observation,
+    walks: &Walks<'_, '_>,
+    versions: &Versions,
+    is_denied: bool,
+) -> Result<Candidate, Gap> {
     let message = meaning.message;
     let is_version_unknown = message.releases.hold(versions).is_none();
     // A pasted line is no evidence of its version, nor of the program that wrote it, unless it is too long to be by chance.
@@ -197,21 +207,21 @@ fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_
     // When the API server refuses a request or a pod, its message is the decision itself.
     let is_decision =
         is_denied || matches!(observation.evidence.source(), Source::Event { reason: "FailedCreate", .. });
-    let confidence = if is_generic {
-        Confidence::Low
-    } else if !is_version_unknown && !source.is_anonymous() && (is_decision || is_confirmed(message)) {
-        Confidence::High
-    } else {
-        Confidence::Medium
-    };
-    let rank = Rank {
-        specificity: if is_generic { Specificity::Generic } else { Specificity::Specific },
-        confidence,
-        proximity: observation.proximity,
-        lasts: meaning.weight().1 || is_denied,
-    };
-    let versions = is_version_unknown.then(|| message.releases.describe());
-    Candidate { cause: Cause::Message { meaning, versions }, evidence: vec![observation.evidence.clone()], rank }
+    let is_read =
+        !is_generic && !is_version_unknown && !source.is_anonymous() && (is_decision || is_confirmed(message));
+    let proof = (!is_generic).then_some(if is_read { Proof::Read } else { Proof::Message });
+    let has_steps = !message.run.is_empty() || !message.fix.is_empty();
+    let is_unconfirmed = has_steps && !is_read && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear());
+    let (lasts, versions) = (meaning.weight().1 || is_denied, is_version_unknown.then(|| message.releases.describe()));
+    let cause = Cause::Message { meaning, versions, is_unconfirmed };
+    Ok(Candidate {
+        cause,
+        evidence: vec![observation.evidence.clone()],
+        proof,
+        hop: observation.hop,
+        is_chosen: false,
+        lasts,
+    })
 }
 
 /// Whether the conditions of a fact show its cause, and not only that it applies to this kind of cluster.
@@ -236,7 +246,7 @@ fn missing(facts: &Facts<'_>, observation: &Observation, versions: &Versions) ->
             continue;
         }
         let (cause, evidence) = (Cause::Missing(object, origin), observation.evidence.clone());
-        return Ok(Some(Candidate::specific(cause, evidence, Confidence::Medium, observation.proximity)));
+        return Ok(Some(Candidate::new(cause, evidence, Proof::Message, observation.hop)));
     }
     Ok(None)
 }

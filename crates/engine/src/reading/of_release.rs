@@ -1,8 +1,8 @@
 //! Known bugs of a version that log nothing, and whose effect a check sees.
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::{Found, names};
-use crate::check::{Confidence, Evidence};
+use crate::check::{Evidence, Proof};
 use crate::cure::known::shown;
 use crate::facts::{Facts, Gap};
 use crate::knowledge::{self, Versions};
@@ -13,8 +13,9 @@ pub(super) fn candidate(
     facts: &Facts<'_>,
     (check, finding): &Found,
     versions: &Versions,
+    best: &Candidate,
 ) -> Result<Option<Candidate>, Gap> {
-    let Some(object) = finding.objects.first() else { return Ok(None) };
+    let Some(object) = finding.objects.first().filter(|_| !best.is_specific()) else { return Ok(None) };
     let words = names::around(facts, finding);
     let faults = knowledge::all().faults().iter().filter(|fault| {
         let is_seen = fault.explains.iter().any(|code| code == check.code);
@@ -24,9 +25,9 @@ pub(super) fn candidate(
     let found = looked.seen.into_iter().find_map(|(fault, evidence)| Some((fault, evidence?)));
     Ok(found.map(|(fault, mut evidence)| {
         let proof = evidence.pop().unwrap_or_else(|| Evidence::field(object, "", ""));
-        let mut candidate = Candidate::specific(Cause::Bug(fault), proof, Confidence::Medium, Proximity::Object);
+        let mut candidate = Candidate::new(Cause::Bug(fault), proof, Proof::Inferred, Hop::Own);
         candidate.evidence.extend(evidence.pop());
-        candidate.rank.lasts = true;
+        candidate.lasts = true;
         candidate
     }))
 }

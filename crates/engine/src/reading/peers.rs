@@ -13,8 +13,8 @@ use crate::cluster::error_lines::shape;
 use crate::cluster::rook::daemons::{daemon_of, daemon_of_pod, pods_of_daemon, pods_of_type};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Log, LogLine, both, kinds};
+use crate::hop::{follow, next};
 use crate::knowledge::Meaning;
-use crate::needs::{follow, services};
 use crate::objects::kube::{Node, Pod};
 use crate::reads::Reads;
 use crate::state::State;
@@ -103,9 +103,9 @@ pub(super) fn of_volume(facts: &Facts<'_>, state: State, finding: &Finding, read
 /// The pod of the first gateway, MDS or mgr that the subjects need directly, or that serves their bucket.
 fn serving_pod<'s>(facts: &Facts<'s>, subjects: &[Subject], reads: &mut Reads) -> Option<&'s Pod> {
     let needed = match subjects.iter().position(|it| it.is(kinds::BUCKET_CLAIM)) {
-        Some(at) => follow(facts, &subjects[at..=at], services, reads),
+        Some(at) => follow(facts, &subjects[at..=at], next, reads),
         None => {
-            subjects.iter().filter(|it| !it.is(kinds::CEPH_CLUSTER)).flat_map(|it| services(facts, it, reads)).collect()
+            subjects.iter().filter(|it| !it.is(kinds::CEPH_CLUSTER)).flat_map(|it| next(facts, it, reads)).collect()
         }
     };
     let (kind, id) = needed.into_iter().find_map(|it| match it {
@@ -121,8 +121,8 @@ fn failed_pod<'s>(facts: &Facts<'s>, subjects: &[Subject], reads: &mut Reads) ->
     const OPENED: usize = 3;
     // A pod needs its node's network and all mons, but has its own error even if one of these has failed too.
     let own: Vec<Subject> =
-        subjects.iter().flat_map(|it| [vec![it.clone()], services(facts, it, reads)].concat()).take(64).collect();
-    let path = follow(facts, subjects, services, reads);
+        subjects.iter().flat_map(|it| [vec![it.clone()], next(facts, it, reads)].concat()).take(64).collect();
+    let path = follow(facts, subjects, next, reads);
     let unready: BTreeSet<Subject> =
         facts.pods_at_hand().into_iter().filter(|it| !it.is_well() && !it.is_replaced()).map(Subject::pod).collect();
     let pods = own

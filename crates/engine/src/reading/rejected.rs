@@ -5,10 +5,10 @@ use serde_json::{Value, json};
 use super::candidate::{Candidate, Cause};
 use super::observations::Observation;
 use crate::action::{Mutation, Object};
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy};
 use crate::facts::{Facts, Gap, Kind, kinds};
+use crate::hop::path;
 use crate::lang::listed;
-use crate::needs::path;
 use crate::reads::Reads;
 use crate::say;
 use crate::shell::Command;
@@ -39,7 +39,11 @@ pub(super) fn candidate(
     subjects: &[Subject],
     finding: &Finding,
     messages: &[&Observation],
+    best: &Candidate,
 ) -> Result<Option<Candidate>, Gap> {
+    if best.is_answer() {
+        return Ok(None);
+    }
     // A log is more trustworthy than an Event in an application's namespace.
     let (logs, others): (Vec<&Observation>, Vec<&Observation>) = messages.iter().partition(|it| it.is_of_log());
     let errors = logs.into_iter().chain(others).filter(|it| !it.is_aside && it.evidence.source().is_message());
@@ -91,7 +95,7 @@ fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidat
         )),
         remedy,
     };
-    let mut candidate = Candidate::specific(cause, error.evidence.clone(), Confidence::Medium, error.proximity);
+    let mut candidate = Candidate::new(cause, error.evidence.clone(), Proof::Inferred, error.hop);
     candidate.evidence.extend(holders.iter().map(|it| Evidence::field(&it.object, it.keys.join("."), word)));
     candidate
 }

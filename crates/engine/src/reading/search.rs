@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::{Candidate, Cause, Proximity, Specificity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::observations::{self, Observation};
 use super::peers::Suspect;
+use super::walks::Walks;
 use super::{
     Analysis, Depth, Found, crashes, culprits, deaths, effective, errors, nearer, node, of_message, of_release,
-    only_looks, own_volumes, peers, rejected, removed, scheduler, silence, stale_token, state,
+    only_looks, own_volumes, peers, rejected, removed, scheduler, stale_token, state, untested,
 };
 use crate::check::Basis;
 use crate::check::{Confidence, Evidence, Finding, RuledOut, Source};
@@ -23,6 +24,18 @@ use crate::say;
 use crate::state::State;
 use crate::subject::of_finding::subjects;
 
+/// Yields the candidates that may outrank the best one so far.
+type Rule<'r> = &'r dyn Fn(&Candidate) -> Result<Vec<Candidate>, Gap>;
+
+/// All that a message is tested against.
+#[derive(Clone, Copy)]
+struct Search<'a, 's> {
+    facts: &'a Facts<'s>,
+    finding: &'a Finding,
+    walks: &'a Walks<'a, 's>,
+    versions: &'a Versions,
+}
+
 pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<Analysis, Gap> {
     let (check, finding) = found;
     let versions = running(facts)?;
@@ -32,7 +45,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let mut nearby = both(nearer::of(facts, state(check, finding), finding), around);
     // The comparison with peers is the longest chain of reads, so it starts beside these.
     if let Err(Gap::Wanted(wanted)) = &mut nearby
-        && analysis.own.rank.confidence < Confidence::High
+        && analysis.own.confidence() < Confidence::High
         && state(check, finding) != State::Image
     {
         let mut reads = Reads::default();
@@ -44,19 +57,28 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let inspected = node::inspect(facts, state(check, finding), finding, &said);
     let inspected = both(inspected, replacement::of_failing_disk(facts, finding))
         .map(|(it, steps)| node::Inspected { recovery: [it.recovery, steps].concat(), ..it });
-    let ((), inspected) = both(add(facts, finding, said.iter().copied(), &versions, &mut analysis), inspected)?;
-    add(facts, finding, inspected.messages.iter(), &versions, &mut analysis)?;
+    let subjects = subjects(state(check, finding), finding);
+    let walks = &Walks::new(facts, &subjects);
+    let search = Search { facts, finding, walks, versions: &versions };
+    let ((), inspected) = both(search.add(&backend, &mut analysis), inspected)?;
+    // What serves the request may have logged anything.
+    analysis.others.retain(Candidate::is_lasting);
+    let (of_ceph, chosen): (Vec<_>, Vec<_>) = quoted.iter().partition(|it| it.hop == Hop::Previous);
+    search.add(chosen.iter().copied().chain(&around).chain(of_ceph).chain(&inspected.messages), &mut analysis)?;
+    for candidate in analysis.others.iter_mut().filter(|it| it.hop == Hop::Own) {
+        candidate.is_chosen = chosen.iter().any(|it| candidate.evidence.first() == Some(&it.evidence));
+    }
     analysis.others.extend(inspected.candidates);
     (analysis.measured, analysis.by_hand, analysis.recovery) =
         (inspected.evidence, inspected.by_hand, inspected.recovery);
-    let own = analysis.own.rank.confidence;
-    let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
+    let own = analysis.own.confidence();
+    let is_quoted = |it: &&Candidate| quoted.iter().any(|own| it.evidence.first() == Some(&own.evidence));
+    let judged = Vec::from_iter(analysis.others.iter().filter(is_quoted).cloned());
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
 
     let option = effective::ceph_option(facts, finding, analysis.best())?;
-    let default = effective::admission_default(facts, finding);
-    analysis.others.extend(option.into_iter().chain(default));
-    if depth == Depth::Nearer && analysis.best().rank.confidence < Confidence::High {
+    analysis.others.extend(option.into_iter().chain(effective::admission_default(facts, finding)));
+    if depth == Depth::Nearer && !analysis.best().is_confirmed() {
         let mut reads = Reads::default();
         analysis.compared = Compared::read(facts, found, &[], &mut reads).evidence;
         return reads.finish(analysis);
@@ -64,22 +86,21 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     if depth != Depth::Objects {
         return Ok(analysis);
     }
-    if analysis.best().rank.confidence < Confidence::High && state(check, finding) != State::Image {
-        compare(facts, found, &around, &versions, &mut analysis)?;
+    if !analysis.best().is_confirmed() && state(check, finding) != State::Image {
+        compare(search, found, &around, &mut analysis)?;
     }
-    if analysis.best().rank.confidence < Confidence::High {
-        analysis.others.extend(culprits::candidates(facts, finding, analysis.best())?);
-        analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
-    }
-    if analysis.best().rank.specificity < Specificity::Check {
-        let subjects = subjects(state(check, finding), finding);
-        analysis.others.extend(rejected::candidate(facts, &subjects, finding, &said)?);
-    }
-    analysis.others.extend(stale_token::candidate(facts, finding)?);
-    analysis.others.extend(deaths::candidate(facts, &around)?);
-    analysis.others.extend(silence::candidate(facts, &around)?);
-    if !analysis.best().is_specific() {
-        analysis.others.extend(of_release::candidate(facts, found, &versions)?);
+    let rules: [Rule<'_>; 8] = [
+        &|best| culprits::candidates(facts, finding, best),
+        &|best| removed::candidates(facts, finding, best),
+        &|best| rejected::candidate(facts, &subjects, finding, &said, best).map(Vec::from_iter),
+        &|_| stale_token::candidate(facts, finding).map(Vec::from_iter),
+        &|_| deaths::candidate(facts, &around).map(Vec::from_iter),
+        &|_| untested::of_init_container(facts, walks, &around).map(Vec::from_iter),
+        &|_| untested::of_provisioner(facts, walks, finding).map(Vec::from_iter),
+        &|best| of_release::candidate(facts, found, &versions, best).map(Vec::from_iter),
+    ];
+    for rule in rules {
+        analysis.others.extend(rule(analysis.best())?);
     }
     // A container without its image has never run, and the other containers of its pod only miss it.
     if state(check, finding) == State::Image {
@@ -122,15 +143,14 @@ fn related<'m>(finding: &Finding, messages: &'m [Observation]) -> impl Iterator<
 
 /// Adds the evidence of the failed pod. If it is one of the finding's daemons, its errors outrank the health codes about it.
 fn compare(
-    facts: &Facts<'_>,
-    found @ (_, finding): &Found,
+    search @ Search { facts, finding, .. }: Search<'_, '_>,
+    found: &Found,
     searched: &[Observation],
-    versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
     let mut reads = Reads::default();
     // What other programs log may be about anything, and is a lead only while nothing is established.
-    let is_open = analysis.best().rank.confidence == Confidence::Low;
+    let is_open = analysis.best().confidence() == Confidence::Low;
     let Compared { suspect, evidence } = Compared::read(facts, found, if is_open { searched } else { &[] }, &mut reads);
     let is_of_failed = |it: &Evidence| {
         let failed = suspect.as_ref().map(|it| it.pod).filter(|pod| !pod.is_ready());
@@ -140,7 +160,7 @@ fn compare(
     let mut refuted = Vec::new();
     analysis.others.retain(|candidate| {
         let Cause::Message { meaning, .. } = &candidate.cause else { return true };
-        let line = candidate.evidence.first().filter(|_| candidate.rank.confidence < Confidence::High);
+        let line = candidate.evidence.first().filter(|_| candidate.confidence() < Confidence::High);
         let peer = suspect.as_ref().zip(line).and_then(|(it, line)| it.peer_with(facts, line, meaning, &mut reads));
         refuted.extend(peer.and_then(|peer| {
             let because = say!("{} logs the same, and is healthy", peer.stable_name());
@@ -157,7 +177,7 @@ fn compare(
     let errors: Vec<Observation> = errors.collect();
     analysis.others.retain(|it| errors.is_empty() || !it.only_defines_health_code());
     let new = errors.iter().filter(|it| searched.iter().all(|old| old.evidence.from != it.evidence.from));
-    add(facts, finding, new, versions, analysis)
+    search.add(new, analysis)
 }
 
 /// The evidence of the check. That other pods wait for one that crashes is a consequence, not a cause.
@@ -168,8 +188,8 @@ fn quoted(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, Gap>
     };
     let own = finding.evidence.iter().filter(|evidence| !crashes(finding) || !is_of_another_pod(evidence));
     own.map(|evidence| {
-        let proximity = if evidence.source().is_ceph() { Proximity::Health } else { Proximity::Quoted };
-        scheduler::applied(facts, Observation::of(evidence).at(proximity))
+        let hop = if evidence.source().is_ceph() { Hop::Previous } else { Hop::Own };
+        scheduler::applied(facts, Observation::of(evidence).at(hop))
     })
     .collect()
 }
@@ -189,35 +209,27 @@ fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Observation]) -
     Ok(said)
 }
 
-/// Adds the candidates of these messages. What they want is collected, so that all is read at once.
-fn add<'s>(
-    facts: &Facts<'_>,
-    finding: &Finding,
-    observations: impl Iterator<Item = &'s Observation>,
-    versions: &Versions,
-    analysis: &mut Analysis,
-) -> Result<(), Gap> {
-    let mut wanted = BTreeSet::new();
-    for observation in observations {
-        match of_message::add(facts, finding, observation, versions, analysis) {
-            Err(Gap::Wanted(more)) => wanted.extend(more),
-            added => added?,
+impl Search<'_, '_> {
+    /// Adds the candidates of these messages. What they want is collected, so that all is read at once.
+    fn add<'m>(self, messages: impl IntoIterator<Item = &'m Observation>, analysis: &mut Analysis) -> Result<(), Gap> {
+        let mut wanted = BTreeSet::new();
+        for message in messages {
+            match of_message::add(self.facts, self.finding, self.walks, message, self.versions, analysis) {
+                Err(Gap::Wanted(more)) => wanted.extend(more),
+                added => added?,
+            }
         }
+        if wanted.is_empty() { Ok(()) } else { Err(Gap::Wanted(wanted)) }
     }
-    if wanted.is_empty() { Ok(()) } else { Err(Gap::Wanted(wanted)) }
-}
-
-fn is_quoted(candidate: &Candidate) -> bool {
-    matches!(candidate.rank.proximity, Proximity::Quoted | Proximity::Health)
 }
 
 /// Whether a candidate says something that the check has not considered. `judged` are those of the check's own evidence.
 fn adds_to_check(candidate: &Candidate, own: Confidence, depth: Depth, judged: &[Candidate]) -> bool {
-    match (depth, candidate.rank.proximity) {
-        (Depth::Nearer, _) => candidate.is_lasting() && judged.iter().all(|it| it.reason() != candidate.reason()),
+    match depth {
+        Depth::Nearer => candidate.is_lasting() && judged.iter().all(|it| it.reason() != candidate.reason()),
         _ if own > Confidence::Low && candidate.only_defines_health_code() => false,
-        (Depth::KnownFaults, _) | (_, Proximity::Backend) => candidate.is_lasting(),
-        (Depth::Objects, _) => true,
+        Depth::KnownFaults => candidate.is_lasting(),
+        Depth::Objects => true,
     }
 }
 

@@ -1,8 +1,8 @@
 //! A pod that is older than its ServiceAccount. Its token names the deleted one, so the API server answers `Unauthorized`.
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Cause, Hop};
 use super::changes::has_word;
-use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, Source};
+use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy, Source};
 use crate::cluster::kube::pods::delete;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::ServiceAccount;
@@ -32,11 +32,6 @@ pub(super) fn candidate(facts: &Facts<'_>, finding: &Finding) -> Result<Option<C
         let remedy =
             Box::new(Remedy::proved(say!("delete the pod, so that its successor gets a new token")).step(delete(pod)));
         let evidence = Evidence::field(&object, "metadata.creationTimestamp", created);
-        Candidate::specific(
-            Cause::Rule { id: "service-account-recreated", cause, remedy },
-            evidence,
-            Confidence::High,
-            Proximity::Object,
-        )
+        Candidate::new(Cause::Rule { id: "service-account-recreated", cause, remedy }, evidence, Proof::Read, Hop::Own)
     }))
 }

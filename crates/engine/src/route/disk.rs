@@ -1,11 +1,13 @@
 //! The way of a disk to an OSD, by the latest prepare job of its node.
 
+pub(crate) mod jobs;
+pub(crate) mod node_names;
+pub(crate) mod selection;
+
+use self::jobs::{failure, is_of, job_of};
+use self::node_names::unknown_nodes;
+use self::selection::{expected_on, host_osds, refusal};
 use super::{Outcome, Route};
-use crate::checks::osd::osd_missing::expected_on;
-use crate::checks::osd::osd_missing::skipped_node::{host_osds, refusal};
-use crate::checks::osd::osd_prepare_failed::failure;
-use crate::checks::osd::osd_prepare_failed::prepare_jobs::{is_of, job_of};
-use crate::checks::osd::storage_selection_empty::node_names;
 use crate::cluster::osd::prepare_error;
 use crate::cluster::osd::prepare_log::{CONTAINER, Verdict, parse};
 use crate::facts::tables::PodRow;
@@ -69,7 +71,7 @@ fn before_job(facts: &Facts<'_>, name: &str) -> Result<Option<Route>, Gap> {
     let storage = &cluster.spec.storage;
     let walk = Route::new(say!("a disk on {}", name));
     let hostname = node.and_then(|it| it.metadata.labels.get("kubernetes.io/hostname")).map_or(name, String::as_str);
-    let (unknown, _) = node_names::unknown(facts, storage, prepare, &present)?;
+    let (unknown, _) = unknown_nodes(facts, storage, prepare, &present)?;
     if unknown.iter().any(|it| it.name == name || it.meant.as_deref() == Some(hostname)) {
         return walk.then(say!("node selected"), || Ok(Outcome::Failed)).map(Some);
     }

@@ -1,12 +1,16 @@
 //! The life of a mon.
 
+pub(crate) mod exits;
+pub(crate) mod flapping;
+pub(crate) mod service;
+
+use std::collections::BTreeSet;
+
+use self::exits::failed;
 use super::{Connections, Outcome, Route};
-use crate::checks::mon::mon_endpoints_mismatch::service;
-use crate::checks::mon::mon_not_running::exits::failed;
-use crate::checks::mon::mon_out_of_quorum::flapping;
-use crate::checks::mon::mon_unschedulable::unscheduled;
 use crate::cluster::kube::pods::is_lost;
 use crate::cluster::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, MonPod, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
@@ -14,7 +18,7 @@ use crate::say;
 use crate::status::repeated_starts;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: &str, connections: Connections) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, id: &str, connections: Connections<'_>) -> Result<Option<Route>, Gap> {
     let walk = Route::new(say!("mon.{}", id));
     let (mons, address) = both(mons(facts), optional(address(facts, id)))?;
     let (mon, canary) = (mons.into_iter().find(|it| it.id == id), format!("{id}-canary"));
@@ -26,7 +30,7 @@ pub(super) fn walk(facts: &Facts<'_>, id: &str, connections: Connections) -> Res
     }
     let walk = walk.then(say!("node chosen"), || Ok(Outcome::Passed))?.then(say!("Service"), || {
         let Some(address) = address.flatten().filter(|it| !is_masked(it)) else { return Ok(Outcome::Unknown) };
-        Ok(Outcome::of(service::finding(facts, id, address)?.is_none()))
+        Ok(Outcome::of(service::fault(facts, id, address)?.is_none()))
     })?;
     let unfinished = || Outcome::unfinished(facts, &Subject::daemon("mon", id));
     let Some(mon) = mon else { return walk.then(say!("pod runs"), unfinished).map(Some) };
@@ -75,4 +79,14 @@ fn address<'s>(facts: &Facts<'s>, id: &str) -> Result<Option<&'s str>, Gap> {
 fn has_damaged_store(facts: &Facts<'_>, id: &str) -> Result<bool, Gap> {
     let failed = failed(facts)?.seen.into_iter().find(|(mon, _)| *mon == id);
     Ok(failed.map(|(_, it)| it.reason(facts, "store")).transpose()?.flatten().is_some())
+}
+
+/// The pods of mons and canaries that have no node.
+pub(crate) fn unscheduled<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
+    let ids: BTreeSet<&str> = mons(facts)?.iter().map(|mon| mon.id).collect();
+    // A canary of the name of a monitor that exists: MON007 says why Rook tries in vain.
+    let is_taken = |row: &PodRow| {
+        row.daemon_id(PREFIX).and_then(|id| id.strip_suffix("-canary")).is_some_and(|id| ids.contains(id))
+    };
+    Ok(facts.mon_pods()?.iter().filter(|pod| pod.is_pending() && pod.node.is_empty() && !is_taken(pod)).collect())
 }

@@ -1,20 +1,20 @@
 //! The life of an OSD that has an id.
 
+pub(crate) mod update;
+
+use self::update::{held, recovers};
 use super::{Connections, Outcome, Route};
-use crate::check::{Finding, Severity};
-use crate::checks::img::upgrade_blocked::{held, refused_osds};
-use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::cluster::ceph::health::osds_of;
 use crate::cluster::kube::pods::is_lost;
 use crate::cluster::osd::walk::Stop;
 use crate::cluster::osd::{by_osd, walk};
-use crate::cluster::rook::operator::operator_log;
+use crate::cluster::rook::failures::error_of_cluster;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::hop::connect::has_network;
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: i64, connections: Connections) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, id: i64, connections: Connections<'_>) -> Result<Option<Route>, Gap> {
     let tree = || facts.ceph_status().and_then(|_| facts.osd_tree());
     let (pods, known) = both(facts.osd_pods(), optional(tree()))?;
     let Some(osd) = walk::walk(&by_osd(pods), None, known).into_iter().find(|it| it.id == id) else { return Ok(None) };
@@ -25,6 +25,7 @@ pub(super) fn walk(facts: &Facts<'_>, id: i64, connections: Connections) -> Resu
     let waiting = osd.pods.iter().flat_map(|it| &it.rows).copied().find(|row| has_network(row));
     let waiting = waiting.filter(|_| osd.in_map.is_some_and(|it| it.is_down()));
     let (starting, running) = (waiting.filter(|it| it.is_initializing()), waiting.filter(|it| !it.is_initializing()));
+    let is_held = |it: &update::Held<'_>| it.osds.iter().any(|it| i64::from(*it) == id);
     Route::new(say!("osd.{}", id))
         .then(say!("ID created"), || if is_destroyed { Ok(Outcome::Failed) } else { in_ceph(Stop::NotInMap) })?
         .then_peers(facts, starting, connections)?
@@ -47,23 +48,18 @@ pub(super) fn walk(facts: &Facts<'_>, id: i64, connections: Connections) -> Resu
                 osds => Outcome::of(osds.is_none()),
             })
         })
-        .and_then(|walk| match optional(held_update(facts, id))?.flatten() {
-            None if optional(has_failed_update(facts, id))? == Some(true) => {
-                walk.then(say!("may be updated"), || Ok(Outcome::Failed))
+        .and_then(|walk| {
+            match optional(facts.ceph_cluster().and_then(|it| held(facts, it)))?.flatten().filter(is_held) {
+                None if optional(has_failed_update(facts, id))? == Some(true) => {
+                    walk.then(say!("may be updated"), || Ok(Outcome::Failed))
+                }
+                // Nothing shows that an OSD may be updated until Rook tries.
+                None => Ok(walk),
+                Some(it) if recovers(it.status) => walk.then(say!("may be updated"), || Ok(Outcome::InProgress)),
+                Some(_) => walk.then(say!("may be updated"), || Ok(Outcome::Failed)),
             }
-            // Nothing shows that an OSD may be updated until Rook tries.
-            None => Ok(walk),
-            Some(it) if it.severity == Severity::Info => walk.then(say!("may be updated"), || Ok(Outcome::InProgress)),
-            Some(_) => walk.then(say!("may be updated"), || Ok(Outcome::Failed)),
         })
         .map(Some)
-}
-
-/// The finding about an update that is held up, if Ceph does not let this OSD stop.
-fn held_update(facts: &Facts<'_>, id: i64) -> Result<Option<Finding>, Gap> {
-    let Some(finding) = held(facts, facts.ceph_cluster()?)? else { return Ok(None) };
-    let refused = operator_log(facts)?.map(|(_, log)| refused_osds(facts, log)).unwrap_or_default();
-    Ok(refused.iter().any(|it| i64::from(*it) == id).then_some(finding))
 }
 
 /// Whether the operator's current error is about the update of this OSD.

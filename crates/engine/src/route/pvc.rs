@@ -1,19 +1,20 @@
 //! The request for a new volume.
 
-use super::{Outcome, Route};
-use crate::checks::csi::provisioner_caps;
+use super::{Connections, Outcome, Route};
 use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::csi::{ceph_classes, config};
 use crate::facts::query::newest_user;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::hop::caps;
+use crate::hop::next::volume::backend;
 use crate::hop::requester::{Role, provisioners};
-use crate::hop::secret;
+use crate::knowledge::HopTest;
 use crate::objects::kube::Claim;
 use crate::products::ceph_csi::family;
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, are: Connections<'_>) -> Result<Option<Route>, Gap> {
     let (pvc, classes) = both(facts.object::<Claim>(ns, name), ceph_classes(facts))?;
     let class = pvc.and_then(|pvc| {
         let class = *classes.get(pvc.spec.storage_class_name.as_str())?;
@@ -29,31 +30,35 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Rou
             true => Outcome::unfinished(facts, &Subject::object(kinds::CSI_DRIVER, "", &class.provisioner)),
             false => Ok(Outcome::Passed),
         })?
-        .then_by(say!("{} {}", "Secret", secret), secret::repeat(secret_ns, secret), || {
-            secret::exists(facts, secret_ns, secret).map(Outcome::of)
-        })?;
+        .then_secret(facts, secret_ns, secret)?;
     let id = parameter("clusterID");
     if cluster.without_rook {
-        return route.then_connects(facts, &[], &["mon"]).map(Some);
+        return route.then_connects(facts, &[], &["mon"], are).map(Some);
     }
-    let route = route.then(say!("{} {}", "clusterID", id), || {
+    let route = route.then_test(HopTest::ClusterId(id.to_owned()), String::new(), || {
         Ok(Outcome::of(config::current(facts)?.iter().any(|it| it.id == id && !it.monitors.is_empty())))
     })?;
     if route.has_stopped() || !config::is_own(facts, id)? {
-        return route.then_connects(facts, &[], &["mon"]).map(Some);
+        return route.then_connects(facts, &[], &["mon"], are).map(Some);
     }
-    let (name, backend) = match parameter("fsName") {
-        "" => (say!("pool {}", parameter("pool")), Subject::Pool(parameter("pool").to_owned())),
-        name => (say!("filesystem {}", name), Subject::object(kinds::FILESYSTEM, &cluster.ns, name)),
-    };
-    // An external cluster's filesystem has no resource here.
-    let is_known = !(cluster.external && backend.is(kinds::FILESYSTEM));
-    let mut route = route.then_connects(facts, &from, Role::Provisioner(&class.provisioner).daemons())?;
-    if let Some(user) = provisioner_caps::user_of(class).filter(|_| id == cluster.ns && !cluster.external) {
+    let mut route = route.then_connects(facts, &from, Role::Provisioner(&class.provisioner).daemons(), are)?;
+    if let Some(user) = caps::user_of(class).filter(|_| id == cluster.ns && !cluster.external) {
         route = route.then(say!("caps"), || {
             let user = newest_user(facts.csi_users()?, user);
-            Ok(user.map_or(Outcome::Unknown, |it| Outcome::of(provisioner_caps::denied(it, class).is_empty())))
+            Ok(user.map_or(Outcome::Unknown, |it| Outcome::of(caps::denied(it, class).is_empty())))
         })?;
     }
-    route.then(name, || if is_known { Outcome::by_status(facts, &backend) } else { Ok(Outcome::Unknown) }).map(Some)
+    // An external cluster's filesystem has no resource here.
+    let backends = backend(facts, &class.provisioner, &class.parameters)?;
+    let filesystem = backends.iter().find(|it| it.is(kinds::FILESYSTEM));
+    if !parameter("fsName").is_empty() {
+        let status = || filesystem.map_or(Ok(Outcome::Unknown), |it| Outcome::by_status(facts, it));
+        return route.then(say!("filesystem {}", parameter("fsName")), status).map(Some);
+    }
+    for pool in &backends {
+        if let Subject::Pool(name) = pool {
+            route = route.then(say!("pool {}", name), || Outcome::by_status(facts, pool))?;
+        }
+    }
+    Ok(Some(route))
 }

@@ -1,6 +1,6 @@
 //! The reconcile of one of Rook's resources, or of an OBC.
 
-use super::{Outcome, Route};
+use super::{Connections, Outcome, Route};
 use crate::cluster::ceph::gateways::{ready_gateway, store_of};
 use crate::cluster::rook::operator::{OPERATOR, operator, watches};
 use crate::facts::{Facts, Gap, Kind, Select, kinds, optional};
@@ -11,7 +11,7 @@ use crate::references;
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str) -> Result<Route, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str, are: Connections<'_>) -> Result<Route, Gap> {
     let (cluster, from) = (facts.cluster()?, Vec::from_iter(requester::operator(facts)?));
     let mut route = Route::new(say!("operator"))
         .then(say!("pod runs"), || match from.is_empty() {
@@ -22,7 +22,7 @@ pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str) -> Resul
             let does = operator(facts)?.map_or(Ok(None), |it| watches(facts, it, &cluster.ns))?;
             Ok(does.map_or(Outcome::Unknown, Outcome::of))
         })?
-        .then_connects(facts, &from, Role::Operator.daemons())?;
+        .then_connects(facts, &from, Role::Operator.daemons(), are)?;
     let Some(object) = optional(facts.whole(kind, ns, name))?.flatten() else { return Ok(route) };
     // Not every reference can be looked up, so none is shown as passed.
     if let Some(wrong) = optional(references::all_wrong(facts, kind, object))?.into_iter().flatten().next() {

@@ -7,7 +7,7 @@ use crate::cluster::rook::failures::still_failing;
 use crate::cluster::rook::operator::operator_log;
 use crate::cluster::rook::rollout::{RECONCILE_ENDS, Replaced, is_rolling, progressing};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
-use crate::needs::settings;
+use crate::hop::set_by;
 use crate::objects::kube::Meta;
 use crate::reads::Reads;
 use crate::subject::Subject;
@@ -119,7 +119,7 @@ pub(super) fn plain(facts: &Facts<'_>, subject: &Subject, meta: &Meta) -> Result
         return Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::STAGE, None));
     }
     let mut reads = Reads::default();
-    let bindings = if subject.is(kinds::SERVICE_ACCOUNT) { settings(facts, subject, &mut reads) } else { Vec::new() };
+    let bindings = if subject.is(kinds::SERVICE_ACCOUNT) { set_by(facts, subject, &mut reads) } else { Vec::new() };
     let bound = bindings.iter().filter_map(|it| reads.take(metadata::find(facts, it))??.meta.creation_timestamp).max();
     reads.finish(Status::current("exists", bound.max(meta.creation_timestamp)))
 }

@@ -566,6 +566,14 @@ pub struct MonOp {
     pub age: f64,
 }
 
+impl Status {
+    /// Whether every OSD is up and every PG active, so that what hangs does not hang in Ceph.
+    pub fn is_serving(&self) -> bool {
+        let are_active = self.pgmap.pgs_by_state.iter().all(|pgs| pgs.state_name.contains("active"));
+        self.osdmap.num_osds > 0 && self.osdmap.num_up_osds == self.osdmap.num_osds && are_active
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

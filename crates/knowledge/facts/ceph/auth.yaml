@@ -242,6 +242,7 @@ messages:
   - 'monclient(hunting): authenticate timed out'
   - 'RADOS timed out'
   if: ['CephCluster spec.external.enable = true']
+  refuted_by: ['hop connects to mon']
   means: the program cannot reach any monitor of the external Ceph cluster
   cure: 'Open ports 3300 and 6789 of the external monitors for the addresses of the Kubernetes nodes and pods. If monitors were moved there, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']

@@ -32,6 +32,7 @@ messages:
   says: 'libceph: osd{id} {address} socket closed (con state'
   unless: 'con state OPEN'
   weak: true
+  refuted_by: ['hop connects to osd']
   means: 'this node reaches the monitors but not the OSD at {address}: it is down, or a firewall lets only the ports of the monitors through'
   cure: Open TCP ports 6800 to 7568 from all nodes to all nodes with OSDs, also to those of an external cluster. If the OSD was only restarted, the line stops on its own.
   look: ['Pods {ns} app=rook-ceph-osd']

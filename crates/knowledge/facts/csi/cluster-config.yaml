@@ -20,6 +20,7 @@ messages:
   says: 'connecting failed: rados: ret=-110'
   if: ['CephCluster spec.external.enable']
   lasts: true
+  refuted_by: ['hop connects to mon']
   means: the pods of this cluster cannot reach the monitors of the external Ceph cluster
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
   possible_fields: ['ConfigMap/rook-ceph-mon-endpoints data.data']
@@ -30,6 +31,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: csi-connecting-rados-ret-110-connection-timed-out
   says: 'connecting failed: rados: ret=-110, Connection timed out'
+  refuted_by: ['hop connects to mon']
   means: 'no monitor answers the CSI pod: wrong addresses, a firewall, or no quorum'
   cure: Open ports 3300, 6789 and 6800-7568 between CSI pods and storage nodes; from the CSI pod curl to port 3300 of a monitor must answer "ceph v2". If the monitors have no quorum, bring them back first.
   look: ['Pods {ns} app=rook-ceph-mon', 'ConfigMap/rook-ceph-mon-endpoints data.data']
@@ -113,6 +115,7 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/3113
 - id: csi-missing-configuration-cluster-id
   says: 'missing configuration for cluster ID "{id}"'
+  refuted_by: ['hop clusterID {id}']
   means: 'clusterID {id}, named by the StorageClass or volume, is not in the configuration of the CSI driver'
   cure: Recreate the StorageClass with clusterID set to the namespace of the CephCluster, or to status.info.clusterID of a subvolume group or RADOS namespace. If {id} is right, restart rook-ceph-operator, which writes the entry.
   look: ['StorageClass/{storageclass} parameters.clusterID']
@@ -125,6 +128,7 @@ messages:
 - id: csi-missing-configuration-cluster-id-clusterid-named-storageclass
   says: 'missing configuration for cluster ID "{id}"'
   if: ['CephCluster no spec']
+  refuted_by: ['hop clusterID {id}']
   means: 'clusterID {id}, named by the StorageClass or volume, is not in the configuration of the CSI driver'
   cure: 'Add an entry with clusterID {id} and the addresses of the monitors to config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart). If {id} is not the fsid of the Ceph cluster, recreate the StorageClass with that instead.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
@@ -155,6 +159,7 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK = true', 'CephCluster spec.external.enable = true']
   releases: 'rook >=1.18.0, rook <1.20.0'
   lasts: true
+  refuted_by: ['hop connects to mon']
   means: Rook before 1.20 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
   cure: Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true. Waiting PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:

@@ -125,6 +125,7 @@ messages:
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
 - id: csi-error-getting-secret-namespace-secrets
   says: 'error getting secret {secret} in namespace {where}: secrets'
+  refuted_by: ['hop Secret {where} {secret}']
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
   cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS counterparts in the namespace of the CephCluster. An existing PersistentVolume keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet. Pending deletions then go on, so first set the reclaim policy of Released volumes to Retain if their data is needed.'
   run:
@@ -161,6 +162,7 @@ messages:
 - id: csi-failed-find-secret-namespace-error-secrets
   says: 'failed to find the secret {secret} in the namespace {where} with error: secrets'
   lasts: true
+  refuted_by: ['hop Secret {where} {secret}']
   means: the volume needs the Ceph credentials from secret {secret} in namespace {where}, which does not exist
   cure: If {where} is the namespace of the CephCluster, restart rook-ceph-operator, which rewrites the rook-csi-* secrets. If the cluster has moved to another namespace, copy the secret from there into {where}, since a volume keeps the names it was created with. Correct the StorageClass for new volumes.
   run:

@@ -60,6 +60,7 @@ messages:
   if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
   releases: 'rook >=1.16'
   lasts: true
+  refuted_by: ['hop connects to osd']
   means: the Ceph daemons are reached through a Multus network, to which this node itself has no route
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface. Give the nodes free addresses outside the range that the pods get.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']

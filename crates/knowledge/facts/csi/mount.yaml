@@ -340,6 +340,7 @@ messages:
   if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
   releases: 'rook >=1.16'
   lasts: true
+  refuted_by: ['hop connects to osd']
   means: Ceph runs in a Multus network, and this node has no route to it, so its first attempt to mount the volume hangs
   cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods. The Rook docs explain how, and "rook multus validation run" tests it. Then drain and reboot the nodes whose mounts hang, one by one. Give the nodes free addresses outside the range that the pods get.'
   risky:

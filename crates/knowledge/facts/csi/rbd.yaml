@@ -85,6 +85,7 @@ messages:
 - id: csi-failed-image-not-found
   says: 'Failed as image not found'
   lasts: true
+  refuted_by: ['volume exists']
   means: 'the RBD image of this volume is not in its pool: it was deleted, or the volume belongs to another Ceph cluster'
   cure: 'Run "rbd trash ls" in that pool immediately: a deleted image can be recovered with "rbd trash restore". If the cluster was rebuilt or the PersistentVolume copied from another one, restore the data from a backup into a new volume.'
   look:
@@ -165,6 +166,7 @@ messages:
 - id: csi-image-not-found-rbd
   says: 'image not found: RBD image not found'
   lasts: true
+  refuted_by: ['volume exists']
   means: 'the RBD image of this volume is no longer in its pool: it was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: Do not delete the PVC. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it is in the trash, "rbd rename" restores its name. If it is gone, restore a backup into a new PVC.
   look:
@@ -385,6 +387,7 @@ messages:
 - id: csi-volume-id-not-found
   says: 'desc = volume ID {volume} not found'
   lasts: true
+  refuted_by: ['volume exists']
   means: 'the image of this volume is not in its pool any more: it was deleted, renamed or moved to the trash outside of Kubernetes'
   cure: Do not delete the PVC. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it is in the trash.
   look:

@@ -11,6 +11,7 @@ messages:
   source: 'https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/storage/validation/validation.go'
 - id: csi-csinode-does-not-contain-driver
   says: 'CSINode {node_name} does not contain driver {driver}'
+  refuted_by: ['hop registered']
   means: 'the node plugin of the driver has not registered on node {node_name}'
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
   risky:
@@ -199,6 +200,7 @@ messages:
 - id: csi-node-no-nodeid-annotation
   says: 'node "{node_name}" has no NodeID annotation'
   lasts: true
+  refuted_by: ['hop registered']
   means: 'the node plugin of the driver has not registered on node {node_name}'
   cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
   risky:

@@ -446,7 +446,7 @@ impl Command {
         &self.verdict
     }
 
-    pub(super) fn is_from_own_fact(&self) -> bool {
+    pub fn is_from_own_fact(&self) -> bool {
         self.is_from_own_fact
     }
 

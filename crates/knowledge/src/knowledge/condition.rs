@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use super::Words;
 
 /// `CephCluster spec.network.provider = multus`: where to look, at which field, and what must be there.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Condition {
     pub subject: Subject,
     /// `*` matches any key or list item.
@@ -45,7 +45,7 @@ pub enum Subject {
     Named { kind: String, name: String },
 }
 
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 enum Test {
     There,
     Absent,
@@ -110,6 +110,11 @@ impl Condition {
         let keys = Vec::from_iter(self.path.iter().map(String::as_str).take_while(|key| *key != "*"));
         let value = keys.iter().try_fold(whole, |value, key| below(value, key).pop());
         (keys.join("."), value.cloned().unwrap_or_default())
+    }
+
+    /// With these words for the placeholders in its field.
+    pub fn filled(&self, words: &Words) -> Self {
+        Self { path: self.path.iter().map(|key| filled(key, words)).collect(), ..self.clone() }
     }
 
     /// `spec.mon.count`

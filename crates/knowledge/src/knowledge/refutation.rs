@@ -2,7 +2,9 @@
 
 use serde::Deserialize;
 
-use super::Condition;
+use super::{Condition, Words, filled};
+use crate::lang::Text;
+use crate::say;
 
 /// An item of `refuted_by`. What cannot be read refutes nothing.
 #[derive(Debug, PartialEq, Deserialize)]
@@ -14,8 +16,43 @@ pub enum Refutation {
     VolumeExists,
     /// `Pods kube-system k8s-app=kube-dns ready`: there are such pods, and all are Ready.
     PodsReady { ns: String, labels: String },
+    /// `hop connects to mon`: that hop has passed, in the walk of the object that the message is about.
+    Hop(HopTest),
     /// Any condition.
     Field(Condition),
+}
+
+/// A hop of a request that a fact can claim to be broken.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HopTest {
+    Secret {
+        ns: String,
+        name: String,
+    },
+    ClusterId(String),
+    /// The node plugin, with the kubelet.
+    Registered,
+    /// To the daemons of this kind.
+    Connects(String),
+}
+
+impl HopTest {
+    pub fn name(&self) -> Text {
+        match self {
+            Self::Secret { name, .. } => say!("{} {}", "Secret", name),
+            Self::ClusterId(id) => say!("{} {}", "clusterID", id),
+            Self::Registered => say!("registered"),
+            Self::Connects(kind) => say!("connects to {}", kind),
+        }
+    }
+
+    pub fn filled(&self, words: &Words) -> Self {
+        match self {
+            Self::Secret { ns, name } => Self::Secret { ns: filled(ns, words), name: filled(name, words) },
+            Self::ClusterId(id) => Self::ClusterId(filled(id, words)),
+            other => other.clone(),
+        }
+    }
 }
 
 /// A fact's culprit, if that decides what must be affected.
@@ -36,6 +73,13 @@ impl TryFrom<String> for Refutation {
             ["OSDs", "up"] => Ok(Self::OsdsUp),
             ["volume", "exists"] => Ok(Self::VolumeExists),
             ["Pods", ns, labels, "ready"] => Ok(Self::PodsReady { ns: ns.to_owned(), labels: labels.to_owned() }),
+            ["hop", "Secret", ns, name] => Ok(Self::Hop(HopTest::Secret { ns: ns.to_owned(), name: name.to_owned() })),
+            ["hop", "clusterID", id] => Ok(Self::Hop(HopTest::ClusterId(id.to_owned()))),
+            ["hop", "registered"] => Ok(Self::Hop(HopTest::Registered)),
+            ["hop", "connects", "to", kind @ ("mon" | "mgr" | "osd" | "mds")] => {
+                Ok(Self::Hop(HopTest::Connects(kind.to_owned())))
+            }
+            ["hop", ..] => Err(format!("{text:?} names no hop")),
             _ => text.parse().map(Self::Field),
         }
     }

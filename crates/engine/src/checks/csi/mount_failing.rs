@@ -3,7 +3,7 @@ mod kernel_client;
 mod mount_options;
 mod old_address;
 pub(crate) mod rbd_image;
-pub(crate) mod way;
+mod socket_load_balancing;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -183,7 +183,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                     [only] if it.remedy.basis != Basis::Tested => rbd_image::explain(facts, &only.name, &said, it),
                     _ => Ok(it),
                 }),
-                ("socket-load-balancing", &|it| way::of_mounts(facts, *cause, node, it)),
+                ("socket-load-balancing", &|it| socket_load_balancing::explain(facts, *cause, node, it)),
             ],
         )?;
         Ok(Some(finding))

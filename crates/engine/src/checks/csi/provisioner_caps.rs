@@ -1,6 +1,3 @@
-mod caps;
-
-use self::caps::Need;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
@@ -11,9 +8,9 @@ use crate::cluster::names::grouped;
 use crate::cure::commands::ceph;
 use crate::facts::query::{CephUser, newest_user};
 use crate::facts::{Fact, Facts, Gap, Unknown, Why};
+use crate::hop::caps::{Need, caps_for, denied, user_of};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::operation::CephChange;
-use crate::products::ceph_csi::family;
 use crate::say;
 
 check! {
@@ -64,29 +61,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.extend(finding(facts, user, &group)?);
     }
     Ok(Answered::judged(findings))
-}
-
-/// The Ceph user of a class that has Rook's own provisioner Secret.
-pub(crate) fn user_of(class: &StorageClass) -> Option<&str> {
-    let user = class.parameters.get("csi.storage.k8s.io/provisioner-secret-name")?.strip_prefix("rook-")?;
-    (user == format!("csi-{}-provisioner", family(&class.provisioner)?)).then_some(user)
-}
-
-/// What a class needs that these caps do not allow.
-pub(crate) fn denied<'c>(user: &CephUser, class: &'c StorageClass) -> Vec<Need<'c>> {
-    let parameter = |key: &str| class.parameters.get(key).map(String::as_str);
-    let of_storage = match parameter("fsName") {
-        Some(filesystem) => vec![Need::ManageVolumes, Need::WriteMetadata { filesystem }],
-        None if family(&class.provisioner) == Some("rbd") => {
-            ["pool", "dataPool"].into_iter().filter_map(parameter).map(|pool| Need::WriteImages { pool }).collect()
-        }
-        None => Vec::new(),
-    };
-    [Need::ReadMaps].into_iter().chain(of_storage).filter(|need| !need.may_be_met(caps_for(user, need))).collect()
-}
-
-fn caps_for<'u>(user: &'u CephUser, need: &Need<'_>) -> &'u str {
-    user.caps.get(need.daemon()).map_or("", String::as_str)
 }
 
 fn describe(need: Need<'_>) -> Text {

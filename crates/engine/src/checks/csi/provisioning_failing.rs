@@ -10,7 +10,6 @@ mod wrong_class;
 
 use std::collections::BTreeSet;
 
-use super::mount_failing::way;
 use crate::activity::recovering;
 use crate::check;
 use crate::check::Summary;
@@ -123,7 +122,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let has = |words: &str| group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains(words));
         let is_denied = |words| *cause == Some(Cause::Denied) && has(words);
         let is_delayed = has("Retries will be delayed") && has("volume not found");
-        let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();
         let clone = group.iter().find(|waiting| !waiting.claim.spec.data_source.name.is_empty());
         let finding = rules::best(
             &CHECK,
@@ -147,10 +145,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 }),
                 ("retries-delayed", &|it| if is_delayed { delayed(facts, driver, group, it) } else { Ok(it) }),
                 ("permission-denied", &|it| refused(facts, driver, group, it)),
-                ("osds-unreachable", &|it| match cause {
-                    Some(cause) => way::of_pvcs(facts, *cause, driver, &classes, it),
-                    None => Ok(it),
-                }),
             ],
         )?;
         findings.push(finding.also(filesystems));

@@ -62,7 +62,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable(NOT_COMPARED));
     }
     let contents = match ready_contents(facts) {
-        Err(Gap::Unknown(it)) if it.why == Why::NotCaptured || metadata::is_optional(&it) => Vec::new(),
+        Err(Gap::Unknown(it)) if it.why == Why::NotCaptured || metadata::is_optional(&it) => {
+            return Ok(inspections::result(Vec::new(), Vec::new(), false, Incomplete::Volumes.reason()));
+        }
         contents => contents?,
     };
     let groups = grouped(contents.into_iter().filter_map(|content| {

@@ -1,5 +1,8 @@
+mod retained;
+
 use std::collections::BTreeMap;
 
+use self::retained::removed;
 use super::mount_failing::failing_mounts;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -23,7 +26,8 @@ check! {
     /// # What it looks at
     /// The images of every pool and the subvolumes of every filesystem, compared with all Bound PVs of this cluster.
     /// Ceph is then asked for a missing one by its name, and the PV is read again. External clusters and static CephFS
-    /// volumes are not compared, and a subvolume that was removed with `--retain-snapshots` is still listed.
+    /// volumes are not compared. A subvolume that was removed with `--retain-snapshots` is still listed, so Ceph is asked for
+    /// the paths of up to 64 that have a VolumeSnapshot.
     ///
     /// # Why it matters
     /// The PV and the PVC stay Bound, and a pod that has a removed subvolume mounted stays Ready. The next mount fails.
@@ -65,7 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let (rows, pvs) = both(facts.volumes(), facts.list::<PersistentVolume>(None, Select::all()))?;
     let bound = grouped(rows.iter().filter(|it| it.status == "Bound").map(|it| (it.name.as_str(), it)));
-    let (mut missing, mut gaps, mut is_complete) = (Vec::new(), Vec::new(), true);
+    let (mut missing, mut listed, mut gaps, mut is_complete) = (Vec::new(), Vec::new(), Vec::new(), true);
     for pv in pvs {
         let Some(&[row]) = bound.get(pv.metadata.name.as_str()).map(Vec::as_slice) else { continue };
         let Some(volume) = Volume::of(&facts.fresh(), pv)? else { continue };
@@ -74,10 +78,20 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Some(Some(list)) if list.error.is_none() && !list.names.contains(volume.name) => {
                 missing.push(Missing { row, volume, is_in_trash: list.trash.contains(volume.name) });
             }
+            Some(Some(list)) if list.error.is_none() => listed.push(Missing { row, volume, is_in_trash: false }),
             Some(Some(_)) => {}
             // CSI016 reports a pool or filesystem that is gone.
             Some(None) | None => is_complete = false,
         }
+    }
+    match removed(&facts.fresh(), listed) {
+        Ok((removed, are_all)) => {
+            missing.extend(removed);
+            is_complete &= are_all;
+        }
+        Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => {}
+        Err(Gap::Unknown(unknown)) => gaps.push(unknown),
+        Err(gap) => return Err(gap),
     }
     let groups = grouped(missing.into_iter().map(|it| ((it.volume.kind, it.volume.container, it.is_in_trash), it)));
     let findings = facts.each(groups.into_values(), |facts, group| confirmed(facts, group))?;

@@ -3,11 +3,11 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::mon::ENDPOINTS;
 use crate::cure::commands::import_again;
+use crate::cure::net::open_provider_ports;
 use crate::facts::{Facts, Gap, Settled, Unknown, Why};
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -58,8 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "check the provider first (`ceph -s` on a monitor host); if it is healthy, allow traffic from the operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
-    .step(Command::changes("firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph").on("each host of the provider").when("if firewalld closes them"))
-    .step(Command::changes("pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1").on_external_ceph().when("with the firewall of Proxmox VE"));
+    .steps(open_provider_ports());
     let finding = Finding::critical(object.clone(), summary, remedy)
         .evidence([Evidence::unknown(&unknown)])
         .evidence(error.map(|error| Evidence::field(&object, "status.ceph.details.error", &error.message)));

@@ -11,18 +11,18 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::age::ago;
 use crate::cluster::osd::osds::names;
 use crate::cluster::rook::failures::still_failing;
-use crate::cluster::rook::operator::{OPERATOR, operator_log, operator_object};
+use crate::cluster::rook::operator::{OPERATOR, operator_object};
 use crate::cluster::rook::rollout::progressing;
 use crate::cure::ceph_commands::mute_until_upgraded;
 use crate::cure::commands::ceph_call;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::knowledge::Step;
 use crate::lang::clauses;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::ENDED_BY_UPGRADE;
-use crate::reads::if_offered;
+use crate::route::osd::update::{self, Held, recovers};
 use crate::say;
 use crate::shell::Effect;
 use crate::time;
@@ -60,12 +60,6 @@ check! {
     needs: [Discovery, CephClusters, ClusterEvents, DaemonDeployments, OperatorPods, CephStatus, Pools, Logs, Objects],
     breaks: UpgradeAllowed,
 }
-
-/// Operator messages for an OSD that it cannot stop yet.
-const REFUSALS: &[&str] =
-    &["is not ok-to-stop. will try updating it again later", "PGs are not healthy to update OSDs"];
-/// Its messages for an OSD it updates.
-const STEPS: &[&str] = &["updating OSD", "creating OSD", "finished running OSDs"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
@@ -178,31 +172,12 @@ fn has_passed(cluster: &CephCluster, failure: Option<Timestamp>) -> bool {
 }
 
 /// An update of OSDs that no OSD lets on.
-pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap> {
-    let Some(stage) = progressing(cluster) else { return Ok(None) };
-    // The condition is recreated with each OSD that is updated.
+fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap> {
+    let Some(Held { stage, operator: pod, refusal, osds, pools, is_stuck, status }) = update::held(facts, cluster)?
+    else {
+        return Ok(None);
+    };
     let since = stage.last_transition_time;
-    if !stage.message.contains("OSD") || !older(facts, since, time::FIRST_RETRIES) {
-        return Ok(None);
-    }
-    let is_overdue = older(facts, since, time::MAINTENANCE);
-    let read = if is_overdue { operator_log(facts)? } else { if_offered(operator_log(facts))?.flatten() };
-    let Some((pod, log)) = read else { return Ok(None) };
-    let Some(refusal) = refusal(facts, log) else { return Ok(None) };
-    let moves_within = |limit| time::is_within(facts, log.last_of(STEPS).and_then(|line| line.at), limit);
-    let is_stuck = is_overdue && !moves_within(time::MAINTENANCE);
-    // The operator asks again every few seconds. An older refusal may be from before the PGs were clean.
-    let is_refused_now = time::is_within(facts, refusal.at, time::FIRST_RETRIES) && !moves_within(time::FIRST_RETRIES);
-    if !is_stuck && !is_refused_now {
-        return Ok(None);
-    }
-    let status = facts.ceph_status()?;
-    let pools = unstoppable::pools(facts, status, osd_of(refusal))?;
-    if pools.is_empty() && !is_stuck {
-        // Unread pools may hold the update.
-        return if_offered(facts.pools()).map(|_| None);
-    }
-    let osds = refused_osds(facts, log);
     let rows = facts.daemon_deployments()?;
     let old = others(rows, cluster).iter().filter(|other| other.kind == "osd").count();
     let severity = if recovers(status) { Severity::Info } else { Severity::Warning };
@@ -218,36 +193,6 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
     let finding = finding.evidence([evidence, stage.at(since)]).evidence(states(status));
     let finding = unstoppable::explain(facts, &pools, finding)?;
     Ok(Some(Finding { objects: vec![operator_object(facts)?], ..finding }))
-}
-
-/// The newest word of the operator that it waits until OSDs may be stopped, if it still does.
-pub(crate) fn refusal<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l LogLine> {
-    refusals(facts, log).next().filter(|line| time::is_within(facts, line.at, time::RECONCILE))
-}
-
-/// The newest first. A newer Rook names the namespace of the cluster.
-fn refusals<'l>(facts: &Facts<'_>, log: &'l Log) -> impl Iterator<Item = &'l LogLine> {
-    let lines = log.lines.iter().rev().filter(|line| REFUSALS.iter().any(|text| line.text.contains(text)));
-    lines.filter(|line| {
-        let named = line.text.split_once("op-osd: [").and_then(|(_, rest)| rest.split_once(']'));
-        named.is_none_or(|(ns, _)| facts.cluster().is_ok_and(|it| it.ns == ns))
-    })
-}
-
-/// The OSDs that the operator has lately been refused to stop.
-pub(crate) fn refused_osds(facts: &Facts<'_>, log: &Log) -> BTreeSet<u32> {
-    refusals(facts, log).take(64).filter_map(osd_of).collect()
-}
-
-/// `OSD 3 is not ok-to-stop. …`
-fn osd_of(line: &LogLine) -> Option<u32> {
-    let (before, _) = line.text.split_once(" is not ok-to-stop")?;
-    before.rsplit_once("OSD ")?.1.parse().ok()
-}
-
-/// Whether data is on its way: then the next OSD only waits for that.
-fn recovers(status: &Status) -> bool {
-    status.pgmap.pgs_by_state.iter().any(|state| state.count > 0 && state.has_any(&["recovering", "backfilling"]))
 }
 
 fn states(status: &Status) -> impl Iterator<Item = Evidence> + '_ {
@@ -272,23 +217,4 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
     ))
     .steps(osds.first().map(|id| ceph_call(Effect::Reads, cluster, &format!("osd ok-to-stop {id}"))));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn refusals_name_their_osd() {
-        for (text, expected) in [
-            (
-                "2024-02-02 06:03:44.734064 I | op-osd: OSD 2 is not ok-to-stop. will try updating it again later",
-                Some(2),
-            ),
-            ("op-osd: [rook-ceph] OSD 17 is not ok-to-stop. will try updating it again later", Some(17)),
-            ("op-osd: updating OSD 1 on node \"w1\"", None),
-        ] {
-            assert_eq!(osd_of(&LogLine { at: None, text: text.to_owned() }), expected, "{text}");
-        }
-    }
 }

@@ -1,6 +1,5 @@
 use serde_json::json;
 
-use super::mon_not_running::exits::{Failed, failed};
 use super::severity_of_one;
 use crate::check;
 use crate::check::Basis;
@@ -17,6 +16,7 @@ use crate::knowledge::Words;
 use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
+use crate::route::mon::exits::{Failed, failed};
 use crate::say;
 
 check! {

@@ -1,6 +1,5 @@
 use serde_json::json;
 
-use super::mon_not_running::exits::failed_with;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -11,6 +10,7 @@ use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::findings::changed_options;
 use crate::objects::ceph::HealthCheck;
+use crate::route::mon::exits::failed_with;
 use crate::say;
 use crate::shell::{Command, Effect};
 

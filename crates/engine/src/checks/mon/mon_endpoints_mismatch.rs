@@ -1,8 +1,7 @@
 mod numbers;
-pub(crate) mod service;
+mod service;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
 
 use self::numbers::{index, too_low};
 use super::rewrite;
@@ -15,6 +14,7 @@ use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};
 use crate::objects::kube::{ConfigMap, Deployment, Service};
 use crate::objects::rook::CephCluster;
+use crate::route::mon::service::same;
 use crate::say;
 use crate::shell::Command;
 
@@ -249,20 +249,4 @@ fn knows(mon: &MapMon, address: &str) -> bool {
 
 fn addresses(mon: &MapMon) -> String {
     mon.public_addrs.addrvec.iter().map(|address| address.addr.as_str()).collect::<Vec<_>>().join(",")
-}
-
-/// An IPv6 address has more than one spelling.
-pub(super) fn same(a: &str, b: &str) -> bool {
-    a == b || a.parse::<IpAddr>().is_ok_and(|a| b.parse() == Ok(a))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn addresses_are_compared_by_what_they_mean() {
-        assert!(same("fd00::1", "fd00:0:0:0::1") && same("10.0.0.1", "10.0.0.1"));
-        assert!(!same("10.0.0.1", "10.0.0.2") && !same("None", ""));
-    }
 }

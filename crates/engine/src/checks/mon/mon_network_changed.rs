@@ -3,7 +3,6 @@ mod switched_network;
 use serde_json::json;
 
 use self::switched_network::{ENFORCE, switched};
-use super::mon_not_running::exits::failed_with;
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -14,6 +13,7 @@ use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
+use crate::route::mon::exits::failed_with;
 use crate::say;
 use crate::shell::{Command, quoted};
 

@@ -1,8 +1,6 @@
 mod damaged_store;
-pub(crate) mod exits;
 mod scaled_down;
 
-use self::exits::{Failed, failed};
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
@@ -10,6 +8,7 @@ use crate::cluster::mon::{daemon, deployment, own};
 use crate::facts::{Each, Facts, Gap, Settled, optional};
 use crate::knowledge::Failure;
 use crate::objects::kube::Event;
+use crate::route::mon::exits::{Failed, failed};
 use crate::say;
 
 check! {

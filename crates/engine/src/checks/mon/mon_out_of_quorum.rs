@@ -1,4 +1,4 @@
-pub(crate) mod flapping;
+mod flapping;
 
 use serde_json::json;
 

@@ -1,4 +1,3 @@
-use super::mon_not_running::exits::failed_with;
 use super::severity_of_one;
 use crate::action::{Mutation, Object};
 use crate::check;
@@ -9,6 +8,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, MonPod, Settled, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
+use crate::route::mon::exits::failed_with;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::time;

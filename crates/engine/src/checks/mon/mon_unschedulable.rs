@@ -8,17 +8,18 @@ use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::unschedulable;
-use crate::cluster::mon::{PREFIX, daemon, deployment, mons, own};
+use crate::cluster::mon::{PREFIX, daemon, deployment, own};
 use crate::cluster::node::hostnames::{BoundNode, bound_node};
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cure::taints;
 use crate::cure::taints::Tainted;
 use crate::cure::workloads::placement;
-use crate::facts::tables::{NodeRow, PodRow};
+use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
+use crate::route::mon::unscheduled;
 use crate::say;
 use crate::shell::Command;
 use crate::time::older;
@@ -83,16 +84,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(if waits { Finding { severity: Severity::Info, ..found } } else { found })
     });
     Ok(Answered::judged(findings.collect()).blind(opened.blind).blind(refused.blind))
-}
-
-/// The pods of mons and canaries that have no node.
-pub(crate) fn unscheduled<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
-    let ids: BTreeSet<&str> = mons(facts)?.iter().map(|mon| mon.id).collect();
-    // A canary of the name of a monitor that exists: MON007 says why Rook tries in vain.
-    let is_taken = |row: &PodRow| {
-        row.daemon_id(PREFIX).and_then(|id| id.strip_suffix("-canary")).is_some_and(|id| ids.contains(id))
-    };
-    Ok(facts.mon_pods()?.iter().filter(|pod| pod.is_pending() && pod.node.is_empty() && !is_taken(pod)).collect())
 }
 
 /// `words` is the scheduler's message; `named` adds the taints that it only counts.

@@ -1,3 +1,4 @@
+mod external;
 mod path_remedies;
 mod waiting;
 
@@ -14,7 +15,6 @@ use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::cluster::mon::EXTERNAL;
 use crate::cluster::net::pod_cidrs;
 use crate::cluster::node::node_access;
 use crate::cluster::node::node_access::Access;
@@ -23,7 +23,7 @@ use crate::cluster::unread::is_skipped;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
-use crate::hop::connect::{Endpoint, probe};
+use crate::hop::connect::{Endpoint, Probed, probe};
 use crate::hop::faults::{Failure, Fault, Mechanism, faults};
 use crate::hop::requester::{Requester, Role};
 use crate::objects::kube::Node;
@@ -41,6 +41,7 @@ check! {
     ///
     /// For a request that waits, whatever its error, it also connects from the pod that makes it: from the provisioner
     /// for a PVC, from the CSI node plugin for a mount, and from the operator for an OBC or a resource of Rook.
+    /// In external mode, these pods connect to the mons, OSDs and MDS that Ceph reports as up.
     ///
     /// # Why it matters
     /// A blocked port, a lost route or a wrong MTU looks like broken daemons. Restarting them does not help.
@@ -61,26 +62,41 @@ check! {
     breaks: Paths,
 }
 
+const NOT_PROBED: &str = "the network was not probed";
+
+/// The connections of a diagnosis, and the symptoms that they were made for.
+pub(crate) struct Tested<'s> {
+    /// `None` if nothing waits.
+    pub probed: Option<Probed<'s>>,
+    has_daemon_symptom: bool,
+    waiting: Waiting<'s>,
+}
+
+/// Of a cluster whose daemons run in pods.
+pub(crate) fn tested<'s>(facts: &Facts<'s>) -> Result<Tested<'s>, Gap> {
+    let (suspects, mut waiting) = both(daemons(facts), waiting(facts))?;
+    waiting.requesters.extend(suspects.iter().flat_map(|it| &it.pods).map(|it| Requester::daemon(it)));
+    let waits = suspects.is_some() || !waiting.requesters.is_empty();
+    let probed = waits.then(|| probe(facts, suspects.as_ref().map_or(&[], |it| &it.nodes), &waiting.requesters));
+    Ok(Tested { probed: probed.transpose()?, has_daemon_symptom: suspects.is_some(), waiting })
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(EXTERNAL));
+        return external::run(facts);
     }
-    let (suspects, Waiting { mut requesters, resources, has_hung, gaps }) = both(daemons(facts), waiting(facts))?;
-    if suspects.is_none() && requesters.is_empty() {
-        return Ok(Answered::passed().blind(gaps));
-    }
-    requesters.extend(suspects.iter().flat_map(|it| &it.pods).map(|it| Requester::daemon(it)));
-    let mut probed = probe(facts, suspects.as_ref().map_or(&[], |it| &it.nodes), &requesters)?;
+    let Tested { probed, has_daemon_symptom, waiting: Waiting { resources, has_hung, gaps, .. } } = tested(facts)?;
+    let Some(mut probed) = probed else { return Ok(Answered::passed().blind(gaps)) };
     if probed.origins.is_empty()
         && probed.unread.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
     {
-        return Ok(Answered::NotApplicable("the network was not probed"));
+        return Ok(Answered::NotApplicable(NOT_PROBED));
     }
     // An earlier version has probed from fewer pods.
     probed.unread.retain(|it| !(is_skipped(it) && it.why == Why::NotCaptured));
     // Without a symptom of their own, the daemons only show which end is at fault.
     let mut faults = faults(&probed);
-    faults.retain(|fault| suspects.is_some() || has_hung || fault.failures.iter().any(|it| it.from.is_client()));
+    faults.retain(|fault| has_daemon_symptom || has_hung || fault.failures.iter().any(|it| it.from.is_client()));
     let findings = facts.each(faults, |facts, fault| {
         let blocked = || fault.failures.iter().filter_map(|it| it.from.requester.as_ref());
         let resources = resources.iter().filter(|_| blocked().any(|it| it.role == Role::Operator)).cloned();

@@ -2,18 +2,18 @@ mod rule_limit;
 
 use crate::check;
 use crate::check::Summary;
-use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
-use crate::checks::osd::osd_prepare_failed;
+use crate::check::{Answered, Finding, Lack, ObjectRef, Remedy};
 use crate::cluster::kube::unrecorded;
-use crate::cluster::rook::failures::{CONFLICT, Said, failing_from, innermost, still_failing};
+use crate::cluster::rook::failures::failed_reconcile;
+use crate::cluster::rook::failures::{Said, failing_from, innermost, still_failing};
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::facts::{Select, Unknown, kinds};
 use crate::findings::failed;
 use crate::knowledge::{Failure, Step, first_complaints};
-use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::reads::Reads;
+use crate::route::disk::jobs;
 use crate::say;
 use crate::state::State;
 use crate::status::READY;
@@ -114,16 +114,6 @@ pub(crate) fn unfinished_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -
     reads.finish(unfinished)
 }
 
-/// The operator's own error for why it currently cannot reconcile the CephCluster.
-pub(crate) fn error_of_cluster(facts: &Facts<'_>) -> Result<Option<Evidence>, Gap> {
-    let cluster = facts.ceph_cluster()?;
-    let is_it = |it: &Said<'_>| it.kind == "CephCluster" && it.name == cluster.metadata.name;
-    if let Some(said) = still_failing(facts, facts.cluster_events()?)?.into_iter().find(is_it) {
-        return Ok(Some(said.evidence));
-    }
-    Ok(failed_condition(cluster).and_then(|finding| finding.evidence.into_iter().next()))
-}
-
 fn finding(said: Said<'_>) -> Finding {
     let of_buckets = said.kind.to_ascii_lowercase().starts_with("objectbucket");
     let object = ObjectRef {
@@ -151,7 +141,7 @@ fn wait_for_prepare_jobs(facts: &Facts<'_>, finding: &mut Finding) -> Result<(),
     }
     let Some((jobs, pods)) = optional(both(facts.prepare_jobs(), facts.prepare_pods()))? else { return Ok(()) };
     let ns = &facts.cluster()?.ns;
-    for (job, _) in jobs.iter().filter_map(|job| osd_prepare_failed::failure(job, pods)) {
+    for (job, _) in jobs.iter().filter_map(|job| jobs::failure(job, pods)) {
         finding.lacks.get_or_insert_default().push(Lack::Object(ObjectRef::new(kinds::JOB, ns, &job.name)));
     }
     Ok(())
@@ -167,18 +157,6 @@ fn wait_for_realm(facts: &Facts<'_>, finding: &mut Finding) -> Result<(), Gap> {
     Ok(())
 }
 
-/// A failed reconcile leaves Progressing=False; a failed `ceph status` leaves Ready=False, which is not this.
-fn failed_condition(cluster: &CephCluster) -> Option<Finding> {
-    let failed = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "False")?;
-    if failed.message.is_empty() || failed.message.contains(CONFLICT) {
-        return None;
-    }
-    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let evidence = Evidence::field(&object, "status.conditions[Progressing]", &failed.message);
-    let since = failed.last_transition_time;
-    Some(told(object, &failed.message).since(since).evidence([evidence.at(since)]))
-}
-
 fn told(object: ObjectRef, error: &str) -> Finding {
     let failure = Step::Reconcile.failure(error);
     // The error itself says more than a generic reading of it.
@@ -188,4 +166,9 @@ fn told(object: ObjectRef, error: &str) -> Finding {
     let summary = Summary::quoting(say!("the operator cannot reconcile {} {}", object.kind, object.name), &meaning);
     let remedy = Remedy::open(say!("{}; the operator retries automatically", fix));
     Finding::warning(object, summary, remedy)
+}
+
+fn failed_condition(cluster: &CephCluster) -> Option<Finding> {
+    let (error, evidence) = failed_reconcile(cluster)?;
+    Some(told(ObjectRef::of::<CephCluster>(&cluster.metadata), error).since(evidence.at).evidence([evidence]))
 }

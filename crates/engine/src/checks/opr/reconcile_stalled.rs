@@ -4,7 +4,6 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::img::upgrade_blocked::refusal;
 use crate::cluster::age::ago;
 use crate::cluster::rook::operator::{OPERATOR, operator_log, restart};
 use crate::cluster::rook::rollout::progressing;
@@ -12,6 +11,7 @@ use crate::facts::tables::JobRow;
 use crate::facts::{Facts, Gap, Log, Settled};
 use crate::lang::listed;
 use crate::objects::rook::{CephCluster, HealthTimer};
+use crate::route::osd::update::refusal;
 use crate::say;
 use crate::shell::Command;
 use crate::time;

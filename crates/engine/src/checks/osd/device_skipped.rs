@@ -5,7 +5,7 @@ mod wipe;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::osd_prepare_failed::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
+use super::osd_prepare_failed::prepare_jobs::{behind_others, is_wanted, of_few, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::osd::prepare_log::{CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
@@ -18,6 +18,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
 use crate::knowledge::Step;
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::rook::Storage;
+use crate::route::disk::jobs::is_of;
 use crate::say;
 use crate::shell::{Command, quoted};
 

@@ -1,4 +1,4 @@
-pub(crate) mod skipped_node;
+mod skipped_node;
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,8 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
-use crate::objects::rook::{Device, Storage, StorageNode};
+use crate::objects::rook::{Storage, StorageNode};
+use crate::route::disk::selection::{expected_on, host_osds, total};
 use crate::say;
 use crate::shell::Effect;
 use crate::state::State;
@@ -75,7 +76,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let at_work = is_new(object, facts.now()) || reconcile(&facts.fresh())?.phase == Phase::InProgress;
     let is_awaited = at_work && prepare.iter().all(|pod| pod.is_well() || pod.is_starting() || pod.is_initializing());
     let severity = if at_work && !is_awaited { Severity::Info } else { Severity::Warning };
-    let on_hosts = skipped_node::host_osds(facts)?;
+    let on_hosts = host_osds(facts)?;
     let few = too_few(cluster, &object.spec.storage, deployed.len(), &Vec::from_iter(on_hosts.values()), severity);
     let few = few.map(|it| skipped_node::explain(facts, it)).transpose()?;
     // Where the jobs still fail, the OSDs are missing.
@@ -100,23 +101,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(few.into_iter().chain(undeployed).map(|it| it.lacks(lacks)).collect())
         .blind(tree.err())
         .blind(gaps))
-}
-
-/// Number of OSDs expected from the devices listed for a node.
-pub(crate) fn expected_on(storage: &Storage, node: &StorageNode) -> usize {
-    // A node without a selection of its own has that of the whole cluster.
-    let devices = if node.devices.is_empty() && !node.selects() { &storage.devices } else { &node.devices };
-    let per_device = |device: &Device| {
-        let configs = [&device.config, &node.config, &storage.config];
-        let told = configs.iter().find_map(|config| config.get("osdsPerDevice"));
-        told.and_then(|told| told.as_str().map_or_else(|| told.as_u64(), |text| text.parse().ok())).unwrap_or(1)
-    };
-    total(devices.iter().map(|device| usize::try_from(per_device(device)).unwrap_or(1)))
-}
-
-/// The numbers are the administrator's, who may write any.
-fn total(numbers: impl Iterator<Item = usize>) -> usize {
-    numbers.fold(0, usize::saturating_add)
 }
 
 /// Fewer OSDs than devices and PVCs listed in the CephCluster.

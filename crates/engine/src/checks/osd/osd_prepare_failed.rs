@@ -18,7 +18,7 @@ use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::{JobRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both, kinds};
 use crate::knowledge::Step;
-use crate::objects::kube::OOM_KILLED;
+use crate::route::disk::jobs::failure;
 use crate::say;
 use crate::state::State;
 
@@ -87,15 +87,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         gaps.extend(unread);
     }
     Ok(Answered::judged(findings).blind(gaps))
-}
-
-/// A job that failed, or keeps failing, and its last pod.
-pub(crate) fn failure<'r>(job: &'r JobRow, pods: &'r [PodRow]) -> Option<(&'r JobRow, Option<&'r PodRow>)> {
-    let mut own = pods.iter().filter(|pod| pod.is_of_daemon_set(&job.name));
-    let broken = |pod: &&PodRow| ["Error", "CrashLoop", OOM_KILLED].iter().any(|word| pod.status.contains(word));
-    let pod = own.find(broken);
-    let unfinished = job.completions.starts_with("0/") && pod.is_some();
-    (job.status == "Failed" || unfinished).then_some((job, pod))
 }
 
 fn finding(

@@ -1,10 +1,10 @@
-pub(crate) mod node_names;
+mod node_names;
 
 use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use super::osd_prepare_failed::prepare_jobs::{is_of, is_wanted, short};
+use super::osd_prepare_failed::prepare_jobs::{is_wanted, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::ceph::is_new;
@@ -16,6 +16,8 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, both};
 use crate::lang::listed;
 use crate::objects::rook::Storage;
+use crate::route::disk::jobs::is_of;
+use crate::route::disk::node_names::unknown_nodes;
 use crate::say;
 use crate::shell::Command;
 
@@ -62,7 +64,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if selects_nothing(storage) && present.is_empty() && deployed(facts.daemon_deployments()?).is_empty() {
         findings.push(nothing_selected(cluster, storage, is_new(object, facts.now())));
     }
-    let (unknown_nodes, gaps) = node_names::unknown(facts, storage, prepare, &present)?;
+    let (unknown_nodes, gaps) = unknown_nodes(facts, storage, prepare, &present)?;
     findings.extend(node_names::finding(cluster, storage, &unknown_nodes, present.is_empty()));
     let logs =
         facts.each(short(storage, prepare, &present), |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;

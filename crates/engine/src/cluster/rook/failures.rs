@@ -14,6 +14,8 @@ use crate::check::ObjectRef;
 use crate::facts::kinds;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::Event;
+use crate::objects::kube::condition;
+use crate::objects::rook::CephCluster;
 use crate::objects::rook::{ObjectZone, ObjectZoneGroup};
 use crate::time;
 use crate::time::older;
@@ -160,6 +162,22 @@ pub(crate) fn failing_from(facts: &Facts<'_>, ns: &str, zone: &str) -> Result<Ve
     let fails = |object: &ObjectRef, it: &Said<'_>| it.kind == object.kind && it.name == object.name;
     chain.retain(|object| failing.iter().any(|it| fails(object, it)));
     Ok(chain)
+}
+
+/// The operator's own error for why it currently cannot reconcile the CephCluster.
+pub(crate) fn error_of_cluster(facts: &Facts<'_>) -> Result<Option<Evidence>, Gap> {
+    let cluster = facts.ceph_cluster()?;
+    let is_it = |it: &Said<'_>| it.kind == "CephCluster" && it.name == cluster.metadata.name;
+    let said = still_failing(facts, facts.cluster_events()?)?.into_iter().find(is_it);
+    Ok(said.map(|it| it.evidence).or_else(|| Some(failed_reconcile(cluster)?.1)))
+}
+
+/// A failed reconcile leaves Progressing=False; a failed `ceph status` leaves Ready=False, which is not this.
+pub(crate) fn failed_reconcile(cluster: &CephCluster) -> Option<(&str, Evidence)> {
+    let failed = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "False")?;
+    let error = Some(failed.message.as_str()).filter(|it| !it.is_empty() && !it.contains(CONFLICT))?;
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    Some((error, Evidence::field(&object, "status.conditions[Progressing]", error).at(failed.last_transition_time)))
 }
 
 #[cfg(test)]

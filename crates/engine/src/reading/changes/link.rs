@@ -8,7 +8,7 @@ use crate::check::{Finding, Place};
 use crate::cluster::kube::quantity::bytes;
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
-use crate::needs::{follow, path, services, settings};
+use crate::hop::{follow, next, path, set_by};
 use crate::reads::Reads;
 use crate::state::State;
 use crate::subject;
@@ -66,7 +66,7 @@ pub(super) struct Nearby {
 impl Nearby {
     pub fn new(facts: &Facts<'_>, state: State, finding: &Finding) -> Self {
         let (from, reads) = (subjects(state, finding), &mut Reads::default());
-        let direct: Vec<_> = from.iter().flat_map(|it| services(&facts.fresh(), it, reads)).collect();
+        let direct: Vec<_> = from.iter().flat_map(|it| next(&facts.fresh(), it, reads)).collect();
         let quoted = finding.evidence.iter().flat_map(|it| [it.field.as_str(), &it.excerpt]);
         let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
         let mut all = path(facts, &from, reads);
@@ -79,8 +79,8 @@ impl Nearby {
             names: objects.chain(namespaces).chain(nodes).map(str::to_owned).collect(),
             letters: letters(&text),
             text,
-            own: follow(facts, &from, settings, reads),
-            direct: follow(facts, &direct, settings, reads),
+            own: follow(facts, &from, set_by, reads),
+            direct: follow(facts, &direct, set_by, reads),
             all,
             is_about_cluster: from.iter().any(|it| it.is(kinds::CEPH_CLUSTER)),
             is_health_warning: finding.evidence.iter().all(|it| it.source().is_ceph()),

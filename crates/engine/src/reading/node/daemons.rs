@@ -1,7 +1,7 @@
 //! Why a daemon does not run on its node: its device, the disk under its data directory, the OOM killer, the clock.
 
 use super::{Inspected, Node, measured, proved};
-use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
+use crate::check::{Evidence, ObjectRef, Proof, Remedy};
 use crate::checks::osd::osd_crashing::{dead_disk, replacement};
 use crate::cluster::node::node_access::Access;
 use crate::cluster::osd::{by_osd, env_of};
@@ -10,7 +10,7 @@ use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
 use crate::facts::{Gap, Inspection, both, optional};
 use crate::objects::kube::ContainerStatus;
 use crate::objects::kube::Pod;
-use crate::reading::candidate::{Candidate, Cause, Proximity};
+use crate::reading::candidate::{Candidate, Cause, Hop};
 use crate::say;
 use crate::shell::Command;
 
@@ -174,8 +174,8 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let cause = Cause::Rule { id: "killed-at-memory-limit", cause, remedy: Box::new(raise) };
     let excerpt = format!("exit code 137; memory limit {limit}; no liveness probe");
     let evidence = Evidence::field(&ObjectRef::pod(pod), format!("containers[{container}]"), excerpt);
-    let mut candidate = Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Backend);
-    candidate.rank.lasts = true;
+    let mut candidate = Candidate::new(cause, evidence, Proof::Inferred, Hop::Next);
+    candidate.lasts = true;
     Ok(Inspected { candidates: vec![candidate], ..read })
 }
 

@@ -4,7 +4,7 @@ use super::{Inspected, Node, measured, proved};
 use crate::check::Remedy;
 use crate::cluster::node::node_access::Access;
 use crate::facts::{Gap, Inspection};
-use crate::reading::candidate::Proximity;
+use crate::reading::candidate::Hop;
 use crate::reading::observations::Observation;
 use crate::say;
 use crate::shell::Command;
@@ -57,7 +57,7 @@ pub(super) fn kernel_messages(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             // A mount that still fails logs again at each try. What precedes the newest client may be about an earlier one.
             .take_while(|line| !(line.starts_with("libceph: client") && line.contains(" fsid ")))
             .filter(|line| ["libceph:", "ceph:", "rbd:"].iter().any(|it| line.starts_with(it)));
-        let messages = of_ceph.map(|line| Observation::of(&node.evidence("dmesg", line)).at(Proximity::Referenced));
+        let messages = of_ceph.map(|line| Observation::of(&node.evidence("dmesg", line)).at(Hop::Next));
         Some(Inspected { messages: messages.collect(), ..Inspected::default() })
     })
 }

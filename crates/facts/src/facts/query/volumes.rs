@@ -7,6 +7,7 @@ use serde::Deserialize;
 use crate::facts::{Facts, Gap};
 
 pub(in crate::facts) const VOLUME_LISTS: &str = "volume-lists";
+pub(in crate::facts) const REMOVED_SUBVOLUMES: &str = "removed-subvolumes";
 pub(in crate::facts) const SNAPSHOT_UUIDS: &str = "snapshot-uuids";
 /// Rank 0 has the table of all snapshots. Names that do not end with a UUID are an application's, and stay in the pod.
 pub(super) const LIST_SNAPSHOT_UUIDS: &str = r#"require ceph python3; admin ceph tell "mds.$1:0" dump snaps --server | python3 -I -S -c 'import json, re, sys; json.dump([it["name"][-36:] for it in json.load(sys.stdin)["snaps"] if re.search("[0-9a-f-]{36}$", it["name"])], sys.stdout)'"#;
@@ -32,6 +33,11 @@ impl<'s> Facts<'s> {
     /// From the last mon, which leaves the first to the other queries.
     pub fn volume_lists(&self) -> Result<&'s VolumeLists, Gap> {
         self.query(self.last_mon()?, "mon", VOLUME_LISTS, "")
+    }
+
+    /// Those of these `filesystem/group/subvolume` that have no path. One whose snapshots were retained is still listed.
+    pub fn removed_subvolumes(&self, specs: &[String]) -> Result<&'s BTreeSet<String>, Gap> {
+        self.query(self.last_mon()?, "mon", REMOVED_SUBVOLUMES, &specs.join(","))
     }
 
     /// Of the snapshots in a filesystem.

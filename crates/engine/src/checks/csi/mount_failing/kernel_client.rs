@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::way::serves;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::csi::mount_failing::Failing;
 use crate::cluster::csi::events::UNMOUNTED;
@@ -67,7 +66,7 @@ pub(crate) fn finding(
 fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>, Gap> {
     // Skipped if the user may not query these on an external cluster.
     let read = both(both(facts.ceph_status(), facts.pools()), both(facts.osd_dump(), facts.crush_rules()));
-    let read = optional(read)?.filter(|((status, _), _)| serves(status));
+    let read = optional(read)?.filter(|((status, _), _)| status.is_serving());
     let Some(((_, all), (dump, rules))) = read else { return Ok(None) };
     let cluster = facts.cluster()?;
     if let Some(evidence) = read_elsewhere(dump) {

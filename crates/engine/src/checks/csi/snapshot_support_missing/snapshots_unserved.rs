@@ -3,11 +3,11 @@
 use serde_json::json;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::patch_driver;
 use crate::checks::csi::snapshot_failing::{snapshots, source};
 use crate::cluster::csi::csi_plugins::Plugin;
 use crate::cluster::names::grouped;
 use crate::cluster::rook::operator::configure;
+use crate::cure::commands::patch_driver;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Claim;
 use crate::objects::snapshot::VolumeSnapshot;

@@ -3,31 +3,11 @@
 use crate::check::{Cause, Joint};
 use crate::check::{Evidence, Finding, Remedy, Text};
 use crate::cure::ceph_commands::set_pool;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, optional};
 use crate::lang::{clauses, listed};
-use crate::objects::ceph::{Pool, Status};
+use crate::objects::ceph::Pool;
+use crate::route::osd::update::is_tight;
 use crate::say;
-
-fn is_tight(pool: &&Pool) -> bool {
-    pool.size <= pool.min_size
-}
-
-/// The pools for which Ceph refuses to stop this OSD although all PGs are clean, so that waiting does not help.
-pub(crate) fn pools<'s>(facts: &Facts<'s>, status: &Status, osd: Option<u32>) -> Result<Vec<&'s Pool>, Gap> {
-    let states = &status.pgmap.pgs_by_state;
-    let is_clean = !states.is_empty() && states.iter().all(|it| it.count == 0 || it.is_clean());
-    let Some(osd) = osd.filter(|_| is_clean) else { return Ok(Vec::new()) };
-    // A bundle has no such answer.
-    let (pools, answer) = both(optional(facts.pools()), optional(facts.ok_to_stop(&[osd.into()])))?;
-    let is_named = |pool: &&Pool| {
-        let pgs = format!("{}.", pool.pool);
-        answer.is_none_or(|it| {
-            !it.ok_to_stop
-                && (it.bad_become_inactive.is_empty() || it.bad_become_inactive.iter().any(|it| it.starts_with(&pgs)))
-        })
-    };
-    Ok(pools.into_iter().flatten().filter(is_tight).filter(is_named).collect())
-}
 
 /// Names those pools. Without any, it quotes the pools that have no replica to spare.
 pub(crate) fn explain(facts: &Facts<'_>, blocking: &[&Pool], mut finding: Finding) -> Result<Finding, Gap> {

@@ -1,16 +1,14 @@
-//! The Service through which a mon on the pod network is reached.
+//! The finding about a mon whose Service does not lead to its pod.
 
 use serde_json::json;
 
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::mon::mon_endpoints_mismatch::same;
-use crate::cluster::mon::{ENDPOINTS, PREFIX, by_id, daemon, deployment};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::mon::{ENDPOINTS, PREFIX, daemon, deployment};
 use crate::cluster::rook::operator;
-use crate::facts::{Facts, Gap, Select, both, kinds};
-use crate::objects::address::is_masked;
+use crate::facts::{Facts, Gap, kinds};
 use crate::objects::ceph::host;
-use crate::objects::kube::{Deployment, Service};
+use crate::route::mon::service::{Fault, fault};
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -18,10 +16,7 @@ use crate::shell::{Command, quoted};
 pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Option<Finding>, Gap> {
     let (cluster, name) = (facts.cluster()?, format!("{PREFIX}{id}"));
     let ns = cluster.ns.as_str();
-    let (services, deployments) = both(facts.list::<Service>(Some(ns), Select::all()), facts.mon_deployments())?;
-    let is_exported = facts.ceph_cluster()?.spec.network.multi_cluster_service.enabled;
-    let own = by_id(deployments).remove(id).filter(|it| !it.spec.template.spec.host_network && !is_exported);
-    let Some(own) = own else { return Ok(None) };
+    let Some(fault) = fault(facts, id, address)? else { return Ok(None) };
     let object = ObjectRef::new(kinds::SERVICE, ns, &name);
     let whole = service_of(ns, id, host(address));
     let recreate = |step| {
@@ -33,14 +28,13 @@ pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Opti
         ))
         .step(step)
     };
-    let (summary, evidence, remedy) = match services.iter().find(|it| it.metadata.name == name) {
-        None => (
+    let (summary, evidence, remedy) = match fault {
+        Fault::Missing => (
             say!("mon.{} has address {}, but its Service does not exist", id, address),
             Evidence::field(&object, "metadata", "not found"),
             recreate(Mutation::Create(Object::new("service", ns, &name), whole).into()),
         ),
-        Some(service) if is_masked(&service.spec.cluster_ip) => return Ok(None),
-        Some(service) if !same(&service.spec.cluster_ip, host(address)) => (
+        Fault::OtherAddress(service) => (
             say!("mon.{} has address {}, but its Service has {}", id, address, service.spec.cluster_ip),
             Evidence::field(&object, "spec.clusterIP", &service.spec.cluster_ip)
                 .at(service.metadata.creation_timestamp),
@@ -49,14 +43,7 @@ pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Opti
                     .when("if the monmap has this address"),
             ),
         ),
-        Some(service) => {
-            // A bundle may lack the selectors of all Services.
-            let has_selectors = services.iter().any(|it| !it.spec.selector.is_empty());
-            let unselected = (has_selectors && service.spec.selector.is_empty())
-                .then(|| (say!("the Service of mon.{} has no selector", id), "spec.selector", "not set".to_owned()));
-            let Some((summary, field, value)) = wrong_field(service, own, id, address).or(unselected) else {
-                return Ok(None);
-            };
+        Fault::Field(summary, field, value) => {
             let remedy = Remedy::proved(say!("restart the operator, which writes the Service {} again", name));
             (summary, Evidence::field(&object, field, value), remedy.step(operator::restart(&cluster.operator_ns)))
         }
@@ -64,29 +51,6 @@ pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Opti
     let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let finding = Finding::warning(object, summary, remedy).also([deployment(ns, id)]).at([daemon(id)]);
     Ok(Some(finding.evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))])))
-}
-
-/// The summary, the field and its value.
-fn wrong_field(service: &Service, own: &Deployment, id: &str, address: &str) -> Option<(Text, &'static str, String)> {
-    let ports = &service.spec.ports;
-    let port = address.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
-    let mut required = port.into_iter().chain((!ports.is_empty()).then_some(3300));
-    if let Some(port) = required.find(|port| ports.iter().all(|it| it.port != *port)) {
-        let summary = say!("mon.{} has address {}, but its Service has no port {}", id, address, port);
-        return Some((summary, "spec.ports", Vec::from_iter(ports.iter().map(|it| it.port.to_string())).join(", ")));
-    }
-    let mut targets = ports.iter().filter_map(|it| Some((it.port, it.target_port.as_u64()?)));
-    if let Some((port, target)) =
-        targets.find(|(port, target)| [3300, 6789].contains(port) && u64::from(*port) != *target)
-    {
-        let summary = say!("the Service of mon.{} forwards port {} to {}, where it does not listen", id, port, target);
-        return Some((summary, "spec.ports", format!("port {port}, targetPort {target}")));
-    }
-    let labels = &own.spec.template.metadata.labels;
-    let (key, value) =
-        service.spec.selector.iter().find(|(key, value)| !labels.is_empty() && labels.get(*key) != Some(value))?;
-    let label = format!("{key}={value}");
-    Some((say!("the Service of mon.{} selects the label {}, which its pod lacks", id, label), "spec.selector", label))
 }
 
 /// A Service as Rook creates it.

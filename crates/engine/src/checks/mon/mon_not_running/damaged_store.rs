@@ -1,12 +1,12 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
-use super::exits::Failed;
 use crate::action::Mutation;
 use crate::check::Remedy;
 use crate::cluster::mon::{Lost, Quorum, majority, mons, quorum};
 use crate::cure::recovery::resynchronize_mon;
 use crate::cure::restore;
 use crate::facts::{Facts, Gap, Why};
+use crate::route::mon::exits::Failed;
 use crate::say;
 use crate::shell::Command;
 

@@ -16,6 +16,7 @@ use crate::hop::requester::{Requester, node_plugin, operator, provisioners};
 use crate::objects::kube::StorageClass;
 use crate::products::ceph_csi::family;
 use crate::reads::{Reads, has_failed};
+use crate::status::READY;
 use crate::subject::Subject;
 use crate::time;
 
@@ -49,7 +50,8 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let resources = [unfinished_resources(facts, &mut reads.failed), unbound(facts)].map(|it| reads.take(it));
     let resources = Vec::from_iter(resources.iter().flatten().flatten().filter_map(Subject::to_object).take(RESOURCES));
     let status = reads.take(facts.ceph_cluster()).map(|it| &it.status);
-    let is_reconciling = status.is_some_and(|it| it.phase != "Ready" || it.ceph.details.contains_key("error"));
+    let is_reconciling =
+        status.is_some_and(|it| !READY.contains(&it.phase.as_str()) || it.ceph.details.contains_key("error"));
 
     let mut requesters =
         Vec::from_iter(drivers.into_iter().filter_map(|it| reads.take(provisioners(facts, it))).flatten());

@@ -1,59 +1,16 @@
 //! A node of `spec.storage.nodes` on which Rook starts no prepare job.
 
-use std::collections::BTreeMap;
-
-use serde::Deserialize;
-
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::cluster::kube::pods::is_lost;
 use crate::cluster::node::placement::is_custom;
-use crate::cluster::osd::{OsdPods, by_osd, osd_of_deployment};
 use crate::cluster::rook::operator;
 use crate::cure::commands::edit_cluster;
-use crate::cure::workloads::placement::has_required_labels;
-use crate::facts::{Facts, Gap, both, optional};
-use crate::objects::kube::{Node, Taint, Toleration};
+use crate::facts::{Facts, Gap, optional};
+use crate::objects::kube::Node;
 use crate::operation::Edit;
+use crate::route::disk::selection::{Refusal, refusal};
 use crate::say;
 use crate::shell::Command;
-
-pub(crate) enum Refusal<'s> {
-    Cordoned,
-    NotReady,
-    /// By this key of `spec.placement`.
-    Affinity(&'static str),
-    /// Of any effect, also PreferNoSchedule.
-    Taint(&'s Taint),
-}
-
-/// Rook's own tests of a node, in its order.
-pub(crate) fn refusal<'s>(facts: &Facts<'s>, node: &'s Node) -> Result<Option<Refusal<'s>>, Gap> {
-    let (cluster, nodes) = both(facts.ceph_cluster(), facts.nodes())?;
-    let (placement, is_forced) =
-        (&cluster.spec.all["placement"], cluster.spec.all["storage"]["scheduleAlways"] == true);
-    let key = if placement["osd"]["nodeAffinity"].is_null() { "all" } else { "osd" };
-    let tolerations =
-        ["all", "osd"].map(|key| Vec::<Toleration>::deserialize(&placement[key]["tolerations"]).unwrap_or_default());
-    let taint = node.spec.taints.iter().find(|taint| !tolerations.iter().flatten().any(|it| it.covers(taint)));
-    Ok(match () {
-        () if !is_forced && node.spec.unschedulable => Some(Refusal::Cordoned),
-        () if !is_forced && is_lost(nodes, &node.metadata.name) => Some(Refusal::NotReady),
-        () if !has_required_labels(&placement[key]["nodeAffinity"], node) => Some(Refusal::Affinity(key)),
-        () => taint.map(Refusal::Taint),
-    })
-}
-
-/// The OSDs that are not on PVCs.
-pub(crate) fn host_osds<'s>(facts: &Facts<'s>) -> Result<BTreeMap<i64, OsdPods<'s>>, Gap> {
-    let (storage, mut osds) = (&facts.ceph_cluster()?.spec.storage, by_osd(facts.osd_pods()?));
-    if storage.claims() > 0 && !storage.nodes.is_empty() {
-        for row in facts.deployments_where("app=rook-ceph-osd,ceph.rook.io/pvc")? {
-            osds.retain(|id, _| osd_of_deployment(&row.name) != Some(*id));
-        }
-    }
-    Ok(osds)
-}
 
 /// The finding about missing OSDs with its cause, if they are all of one node that is cordoned, or that `spec.placement`
 /// excludes. Another check reports a node that is not Ready.

@@ -2,13 +2,13 @@
 
 use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::osd::osd_prepare_failed::prepare_jobs::is_of;
 use crate::checks::osd::osds_at;
 use crate::cluster::osd::osds::names;
 use crate::cluster::osd::prepare_log::{CONTAINER, parse};
 use crate::cure::commands::ceph_task;
 use crate::facts::{Facts, Gap, Log, both, optional};
 use crate::objects::ceph::Osd;
+use crate::route::disk::jobs::is_of;
 use crate::say;
 use crate::status::{Phase, reconcile};
 

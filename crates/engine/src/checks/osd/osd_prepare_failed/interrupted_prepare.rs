@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use super::prepare_jobs::job_of;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::kube::quantity::{MIB, bytes, text};
 use crate::cluster::osd::prepare_log::{CONTAINER, Verdict, parse};
@@ -14,6 +13,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, Unknown, both, known};
 use crate::objects::ceph::OsdDump;
 use crate::objects::rook::CephCluster;
+use crate::route::disk::jobs::job_of;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;

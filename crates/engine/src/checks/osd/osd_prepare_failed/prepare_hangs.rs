@@ -2,13 +2,14 @@
 
 use jiff::SignedDuration;
 
-use super::prepare_jobs::{job_of, once_more};
+use super::prepare_jobs::once_more;
 use crate::check::{Finding, Place, Remedy};
 use crate::cluster::age::ago;
 use crate::cluster::names::grouped;
 use crate::cluster::osd::prepare_log::quote;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Unknown};
+use crate::route::disk::jobs::job_of;
 use crate::say;
 use crate::time::older;
 

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{ObjectRef, Remedy};
+use crate::check::Remedy;
 use crate::cluster::osd::OsdPods;
 use crate::cluster::rook::operator;
+use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, kinds};
 use crate::objects::rook::Storage;
+use crate::route::disk::jobs::is_of;
 use crate::shell::Command;
 
 /// Pods of jobs that succeeded but should have created more OSDs than exist.
@@ -78,20 +79,10 @@ fn is_short(storage: &Storage, pod: &PodRow, here: usize, all: usize) -> bool {
     }
 }
 
-/// The Job that created this pod.
-pub(crate) fn job_of(pod: &PodRow) -> ObjectRef {
-    ObjectRef::new(kinds::JOB, &pod.ns, pod.name.rsplit_once('-').map_or(&pod.name, |(job, _)| job))
-}
-
 /// Adds the commands that have a job recreated.
 pub(crate) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str, needs_repair: bool) -> Remedy {
     let delete = Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns));
     remedy
         .step(if needs_repair { delete.when("when that is repaired") } else { delete })
         .step(operator::restart(&cluster.operator_ns).after_that())
-}
-
-/// Jobs are named after their node; a long name is hashed, and the pod then still runs there.
-pub(crate) fn is_of(pod: &PodRow, node: &str) -> bool {
-    pod.node == node || pod.is_of_daemon_set(&format!("rook-ceph-osd-prepare-{node}"))
 }

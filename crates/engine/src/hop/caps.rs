@@ -1,5 +1,9 @@
 //! Evaluates the caps of a Ceph user on what it uses. A grant that is not understood may allow anything.
 
+use crate::facts::query::CephUser;
+use crate::objects::kube::StorageClass;
+use crate::products::ceph_csi::family;
+
 /// The profiles that mons, mgrs and OSDs know. Any other grants nothing.
 const PROFILES: &[&str] = &[
     "bootstrap-mds",
@@ -92,6 +96,29 @@ impl Need<'_> {
             _ => true,
         }
     }
+}
+
+/// The Ceph user of a class that has Rook's own provisioner Secret.
+pub(crate) fn user_of(class: &StorageClass) -> Option<&str> {
+    let user = class.parameters.get("csi.storage.k8s.io/provisioner-secret-name")?.strip_prefix("rook-")?;
+    (user == format!("csi-{}-provisioner", family(&class.provisioner)?)).then_some(user)
+}
+
+/// What a class needs that these caps do not allow.
+pub(crate) fn denied<'c>(user: &CephUser, class: &'c StorageClass) -> Vec<Need<'c>> {
+    let parameter = |key: &str| class.parameters.get(key).map(String::as_str);
+    let of_storage = match parameter("fsName") {
+        Some(filesystem) => vec![Need::ManageVolumes, Need::WriteMetadata { filesystem }],
+        None if family(&class.provisioner) == Some("rbd") => {
+            ["pool", "dataPool"].into_iter().filter_map(parameter).map(|pool| Need::WriteImages { pool }).collect()
+        }
+        None => Vec::new(),
+    };
+    [Need::ReadMaps].into_iter().chain(of_storage).filter(|need| !need.may_be_met(caps_for(user, need))).collect()
+}
+
+pub(crate) fn caps_for<'u>(user: &'u CephUser, need: &Need<'_>) -> &'u str {
+    user.caps.get(need.daemon()).map_or("", String::as_str)
 }
 
 #[cfg(test)]

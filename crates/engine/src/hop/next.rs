@@ -1,17 +1,20 @@
-//! What has to work for a subject to work.
+//! The next hops of a request that has reached a subject: what has to work for it.
 
-use std::collections::{BTreeMap, BTreeSet};
+pub(crate) mod volume;
+
+use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use self::volume::{backend, of_mount, of_pvc};
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::kube::pods::is_lost;
 use crate::cluster::node::hostnames::bound_node;
 use crate::cluster::rook::daemons::{daemon_of, deployment_name, pods_of_daemon, pods_of_type};
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Kind, Select, both, kinds, optional};
-use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};
+use crate::facts::{Facts, Gap, Kind, Select, kinds, optional};
+use crate::objects::kube::{Deployment, PersistentVolume, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::{BlockPool, ObjectStore, ObjectZone, ObjectZoneGroup, StoreUser};
 use crate::objects::snapshot::VolumeSnapshot;
@@ -19,7 +22,7 @@ use crate::reads::Reads;
 use crate::subject::{Subject, metadata};
 use crate::{references, time};
 
-pub(crate) fn services(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) -> Vec<Subject> {
+pub(crate) fn next(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) -> Vec<Subject> {
     let found = match subject {
         Subject::Object { kind, ns, name } => of_object(facts, *kind, ns, name, reads),
         Subject::Daemon { kind, id } => {
@@ -135,7 +138,7 @@ fn of_pod(facts: &Facts<'_>, pod: &Pod, reads: &mut Reads) -> Vec<Subject> {
     let mut all = vec![Subject::node(bound.as_ref().map_or(node, |it| it.name.as_str()))];
     for name in pod.claims() {
         all.push(Subject::object(kinds::CLAIM, ns, &name));
-        all.extend(reads.take(node_plugin(facts, ns, &name, node)).unwrap_or_default());
+        all.extend(reads.take(of_mount(facts, ns, &name, node)).unwrap_or_default());
     }
     let buckets = reads.take(obcs(facts, ns)).into_iter().flatten().filter(|it| pod.uses_secret(&it.metadata.name));
     all.extend(buckets.map(|it| Subject::of::<BucketClaim>(&it.metadata)));
@@ -146,56 +149,6 @@ fn of_pod(facts: &Facts<'_>, pod: &Pod, reads: &mut Reads) -> Vec<Subject> {
     };
     all.extend(users.into_iter().flatten().filter(has_secret).map(|it| Subject::of::<StoreUser>(&it.metadata)));
     all
-}
-
-/// The attachment of a PVC to a node, and the pod that mounts it there.
-fn node_plugin(facts: &Facts<'_>, ns: &str, pvc: &str, node: &str) -> Result<Vec<Subject>, Gap> {
-    let volume = facts.object::<Claim>(ns, pvc)?.map(|it| &it.spec.volume_name).filter(|it| !it.is_empty());
-    let Some(pv) = volume.map(|it| facts.object::<PersistentVolume>("", it)).transpose()?.flatten() else {
-        return Ok(Vec::new());
-    };
-    let ((plugins, rows), attachments) = both(both(plugins(facts), facts.csi_pods()), facts.attachments())?;
-    let own: Vec<&Plugin<'_>> =
-        plugins.iter().filter(|it| it.is_node_plugin() && it.driver() == pv.spec.csi.driver).collect();
-    let pods = rows.iter().filter(|row| row.node == node && own.iter().any(|it| it.owns(row))).map(Subject::pod);
-    let attachments = attachments.iter().filter(|it| it.node == node && it.volume == pv.metadata.name);
-    Ok(attachments.map(|it| Subject::object(kinds::VOLUME_ATTACHMENT, "", &it.name)).chain(pods).collect())
-}
-
-/// Once it is Bound, it needs neither its class nor its source.
-fn of_pvc(Claim { metadata, spec, .. }: &Claim) -> Vec<Subject> {
-    if !spec.volume_name.is_empty() {
-        return vec![Subject::object(kinds::PERSISTENT_VOLUME, "", &spec.volume_name)];
-    }
-    let source = Subject::named(&spec.data_source.kind, &metadata.namespace, &spec.data_source.name);
-    source.into_iter().chain([Subject::object(kinds::STORAGE_CLASS, "", &spec.storage_class_name)]).collect()
-}
-
-/// From the parameters of a StorageClass, which a PV keeps as its attributes.
-fn backend(facts: &Facts<'_>, driver: &str, parameters: &BTreeMap<String, String>) -> Result<Vec<Subject>, Gap> {
-    let cluster = facts.cluster()?;
-    if let Some((store, ns)) = parameters.get("objectStoreName").zip(parameters.get("objectStoreNamespace")) {
-        return Ok(vec![Subject::object(kinds::OBJECT_STORE, ns, store)]);
-    }
-    let mut all = Vec::from_iter(is_ceph_driver(driver).then(|| Subject::object(kinds::CSI_DRIVER, "", driver)));
-    let is_of_another = |id: &String| {
-        *id != cluster.ns && facts.ceph_clusters().is_ok_and(|all| all.iter().any(|it| it.metadata.namespace == *id))
-    };
-    if all.is_empty() || cluster.without_rook || parameters.get("clusterID").is_some_and(is_of_another) {
-        return Ok(all);
-    }
-    if let Some(name) = parameters.get("fsName").filter(|_| !cluster.external) {
-        all.extend([Subject::object(kinds::FILESYSTEM, &cluster.ns, name), Subject::daemons("mgr")]);
-    }
-    // A clusterID that is no namespace may be that of a Ceph elsewhere.
-    let is_here = |pool: &String| {
-        parameters.get("clusterID") == Some(&cluster.ns)
-            || facts.pools().is_ok_and(|all| all.iter().any(|it| it.pool_name == *pool))
-    };
-    all.extend(
-        ["pool", "dataPool"].iter().filter_map(|it| parameters.get(*it).cloned()).filter(is_here).map(Subject::Pool),
-    );
-    Ok(all)
 }
 
 fn obcs<'s>(facts: &Facts<'s>, ns: &str) -> Result<impl Iterator<Item = &'s BucketClaim>, Gap> {

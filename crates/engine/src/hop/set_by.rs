@@ -11,7 +11,7 @@ use crate::products::rook::MON_ENDPOINTS;
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata};
 
-pub(crate) fn settings(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) -> Vec<Subject> {
+pub(crate) fn set_by(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) -> Vec<Subject> {
     let found = facts.cluster().and_then(|cluster| match subject {
         Subject::Object { kind, ns, name } => of_object(facts, cluster, (*kind, ns, name), reads),
         Subject::Daemon { kind, id } => Ok(of_daemon(cluster, kind, id)),
@@ -23,7 +23,7 @@ pub(crate) fn settings(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) 
             let owners = [
                 block
                     .iter()
-                    .find(|it| super::services::pool_name(it) == name)
+                    .find(|it| super::next::pool_name(it) == name)
                     .map(|it| (kinds::BLOCK_POOL, it.metadata.name.as_str())),
                 filesystems
                     .iter()
