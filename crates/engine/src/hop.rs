@@ -1,6 +1,7 @@
 //! The hops of a request: which follow a subject, and their tests, each made from the pod that makes the request.
 
 pub(crate) mod caps;
+pub(crate) mod cluster_id;
 pub(crate) mod connect;
 mod endpoints;
 pub(crate) mod external;

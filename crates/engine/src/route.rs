@@ -15,7 +15,7 @@ use crate::facts::{Facts, Gap, kinds, optional};
 pub use crate::hop::Outcome;
 use crate::hop::connect::{Probed, probe};
 use crate::hop::requester::Requester;
-use crate::hop::{external, faults, secret};
+use crate::hop::{cluster_id, external, faults, secret};
 use crate::knowledge::HopTest;
 use crate::objects::kube::Pod;
 use crate::status::{self, Phase};
@@ -118,6 +118,10 @@ impl Route {
         self.then_test(test, secret::repeat(ns, name), || secret::exists(facts, ns, name).map(Outcome::of))
     }
 
+    fn then_cluster_id(self, facts: &Facts<'_>, id: &str) -> Result<Self, Gap> {
+        self.then_test(HopTest::ClusterId(id.to_owned()), String::new(), || cluster_id::has_mons(facts, id))
+    }
+
     /// From the pod of a daemon that waits for its peers.
     fn then_peers<'s>(self, facts: &Facts<'s>, pod: Option<&'s PodRow>, are: Connections<'_>) -> Result<Self, Gap> {
         match pod.map(Requester::daemon) {
@@ -159,9 +163,14 @@ impl Route {
         self.hops.iter().any(|it| it.test.as_ref() == Some(test) && it.outcome == Outcome::Passed)
     }
 
-    /// Whether the request gets through to Ceph, and no hop explains why it waits.
+    /// Whether the request gets through to Ceph, and no hop explains why it waits. The port of a mgr is not always known.
     pub(crate) fn is_clear(&self) -> bool {
-        !self.has_stopped() && self.has_passed(&HopTest::Connects("mon".into()))
+        let is_needed = |hop: &&Hop| match &hop.test {
+            Some(HopTest::Connects(kind)) => kind != "mgr",
+            test => matches!(test, Some(HopTest::ClusterId(_))),
+        };
+        let have_passed = self.hops.iter().filter(is_needed).all(|it| it.outcome == Outcome::Passed);
+        have_passed && !self.has_stopped() && self.has_passed(&HopTest::Connects("mon".into()))
     }
 }
 

@@ -47,6 +47,15 @@ impl Cause {
         named_reasons(Step::VolumeCall).find(|(_, failure)| failure.is_in(message)).map_or(Self::Other, |it| it.0)
     }
 
+    pub fn is_timeout(self) -> bool {
+        matches!(self, Self::Unreachable | Self::Hangs)
+    }
+
+    /// The ID of its fact.
+    pub fn fact(self) -> Option<&'static str> {
+        Some(&self.failure()?.id)
+    }
+
     fn failure(self) -> Option<&'static Failure> {
         named_reasons(Step::VolumeCall).find_map(|(cause, failure)| (self == cause).then_some(failure))
     }

@@ -104,16 +104,16 @@ impl<'s> Tried<'s> {
         (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
     }
 
-    /// Any mon will do for a client. A single daemon that refuses may have just stopped.
+    /// Any mon will do for a client, and it needs only the MDS of its own filesystem. A daemon that refuses alone may have just stopped.
     fn failed<'t>(&'t self, from: &'t Origin<'s>, kind: &str) -> Vec<Failure<'t, 's>> {
         let daemons = self.daemons.iter().filter(|it| it.kind == kind);
         let all = Vec::from_iter(daemons.filter_map(|to| Some((to, from.result(to.address)?))));
-        let have_all_failed = |like: &Daemon| {
-            all.iter()
-                .filter(|(to, _)| kind != "mon" || to.address.port() == like.address.port())
-                .all(|it| !works(it.1))
+        let counts = |to: &Daemon, result: &Way| {
+            let alike = all.iter().filter(|(other, _)| kind != "mon" || other.address.port() == to.address.port());
+            let (have_all_failed, is_refused) =
+                (alike.clone().all(|it| !works(it.1)), !connects(result) && !is_lost(result));
+            if is_refused { have_all_failed && alike.count() > 1 } else { have_all_failed || kind == "osd" }
         };
-        let counts = |to, result: &Way| have_all_failed(to) || (kind != "mon" && (is_lost(result) || connects(result)));
         let failed = all.iter().copied().filter(|(to, result)| !works(result) && counts(to, result));
         failed.map(|(to, result)| Failure { from, to, result }).collect()
     }

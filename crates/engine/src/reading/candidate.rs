@@ -24,6 +24,8 @@ pub(crate) struct Candidate {
 pub(super) enum Cause {
     /// The check's summary. The reason is `None` if it names no cause.
     Check { reason: Option<Reason>, cites_fact: bool, has_fix: bool },
+    /// The same, where its connections have refuted the cause that the check has read from a timeout.
+    Refuted,
     /// A known message, and the versions that it is limited to if the running one is not known. It is unconfirmed if its
     /// object's walk has passed, and nothing else shows its cause.
     Message { meaning: Meaning, versions: Option<Text>, is_unconfirmed: bool },
@@ -45,10 +47,12 @@ pub(super) enum Hop {
     Next,
 }
 
-/// A cause behind the check's finding, by its proof and then by its hop; else the check's own answer; else a generic message.
-/// Of equals the first.
+/// A cause behind the check's finding, by its proof and then by its hop; else the check's own answer; else a generic message,
+/// unless every hop has passed. Of equals the first.
 pub(super) fn choose<'c>(own: &'c Candidate, others: &'c [Candidate]) -> &'c Candidate {
-    let best = others.iter().rev().max_by_key(|it| it.rank());
+    let is_guess =
+        |it: &Candidate| it.proof.is_none() && matches!(it.cause, Cause::Message { is_unconfirmed: true, .. });
+    let best = others.iter().filter(|it| !is_guess(it)).rev().max_by_key(|it| it.rank());
     best.filter(|it| it.is_specific() || !own.is_answer()).unwrap_or(own)
 }
 
@@ -100,6 +104,7 @@ impl Candidate {
         let of = |id: &str, source: &str| Some(Reason { id: id.to_owned(), source: Some(source.to_owned()) });
         match &self.cause {
             Cause::Check { reason, .. } => reason.clone(),
+            Cause::Refuted => None,
             Cause::Message { meaning, .. } => of(&meaning.message.id, &meaning.message.source),
             Cause::Missing(_, origin) => of(&origin.id, &origin.source),
             Cause::Bug(fault) => of(&fault.id, &fault.source),

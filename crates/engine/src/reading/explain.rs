@@ -5,7 +5,7 @@ use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, looked, only_looks, other_program};
 use crate::action::{Mutation, Object};
 use crate::check::Basis;
-use crate::check::Cause::{Found, Own, Stated};
+use crate::check::Cause::{Found, Own, Stated, Unstated};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
 use crate::check::{Joint, Summary};
 use crate::checks::node::pasted_error;
@@ -83,15 +83,14 @@ impl Candidate {
     pub(super) fn describe(&self, facts: &Facts<'_>, finding: &Finding) -> Option<(Text, Remedy)> {
         let words = || self.words(facts, finding);
         Some(match &self.cause {
-            Cause::Check { .. } => return None,
-            Cause::Message { meaning, versions, is_unconfirmed } => {
+            Cause::Check { .. } | Cause::Refuted => return None,
+            Cause::Message { meaning, versions, .. } => {
                 let (message, words) = (meaning.message, words());
                 let cause = message.means.text(&words);
                 let cause = versions.as_ref().map_or(cause.clone(), |versions| say!("{} (in {})", cause, versions));
                 let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
                 let remedy =
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
-                let remedy = if *is_unconfirmed { remedy.without_changes() } else { remedy };
                 let field = self.evidence.first().and_then(|it| looked::field(facts, finding, it, message, &words));
                 let is_unread = field.is_none() && facts.ceph_cluster().is_err();
                 let summary = if is_unread { message.cure_with_fields(&words) } else { remedy.summary };
@@ -107,6 +106,12 @@ impl Candidate {
 
     pub(super) fn write(&self, facts: &Facts<'_>, finding: &mut Finding) {
         let Some((cause, remedy)) = self.describe(facts, finding) else {
+            if matches!(self.cause, Cause::Refuted) {
+                finding.summary.cause = Unstated;
+                finding.remedy = Remedy::advice(say!(
+                    "its connections to the mons and OSDs work now. If the retries still time out, read the log of the CSI plugin and, for a mount, the kernel log of the node"
+                ));
+            }
             if matches!(self.cause, Cause::Check { cites_fact: true, .. })
                 && self.confidence() == Confidence::Medium
                 && let Own(joint @ Joint::Colon, _) = &mut finding.summary.cause
@@ -196,15 +201,6 @@ impl Remedy {
             self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
         Self { changes, ..self }
-    }
-
-    /// Keeps its reads, and the commands of a user's own fact.
-    fn without_changes(mut self) -> Self {
-        if self.steps.iter().any(Command::is_from_own_fact) {
-            return self;
-        }
-        self.steps.retain(|it| it.only_reads() && !it.follows());
-        Self { changes: Vec::new(), ..self }
     }
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.

@@ -9,6 +9,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy, RuledOut, Source
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::kube::refusal::{Refusal, granted, refusal};
 use crate::cluster::rook::installation::precedes_first_mon;
+use crate::cure::csi_errors;
 use crate::cure::known::whole;
 use crate::cure::refusal::{misbound, unbound};
 use crate::facts::{Facts, Gap, optional};
@@ -201,17 +202,18 @@ fn of_fact(
     let source = observation.evidence.source();
     let needs_program = !message.said_in.is_empty() && message.says.length() < DISTINCT;
     let is_pasted = matches!(source, Source::PastedLog { .. } | Source::PastedText);
-    let is_guess = (source.is_anonymous() && needs_program)
+    let is_by_chance = (source.is_anonymous() && needs_program)
         || (is_pasted && (is_version_unknown || ignores_output(message, observation.text())));
-    let is_generic = message.weak || observation.is_aside || is_guess;
+    let is_generic = message.weak || observation.is_aside || is_by_chance;
     // When the API server refuses a request or a pod, its message is the decision itself.
     let is_decision =
         is_denied || matches!(observation.evidence.source(), Source::Event { reason: "FailedCreate", .. });
     let is_read =
         !is_generic && !is_version_unknown && !source.is_anonymous() && (is_decision || is_confirmed(message));
-    let proof = (!is_generic).then_some(if is_read { Proof::Read } else { Proof::Message });
-    let has_steps = !message.run.is_empty() || !message.fix.is_empty();
-    let is_unconfirmed = has_steps && !is_read && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear());
+    let is_unconfirmed = !is_read && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear());
+    // An answer says why the request was refused. A timeout says nothing, once every hop has passed.
+    let is_guess = is_generic || (is_unconfirmed && csi_errors::Cause::of(observation.text()).is_timeout());
+    let proof = (!is_guess).then_some(if is_read { Proof::Read } else { Proof::Message });
     let (lasts, versions) = (meaning.weight().1 || is_denied, is_version_unknown.then(|| message.releases.describe()));
     let cause = Cause::Message { meaning, versions, is_unconfirmed };
     Ok(Candidate {

@@ -71,6 +71,9 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     analysis.others.extend(inspected.candidates);
     (analysis.measured, analysis.by_hand, analysis.recovery) =
         (inspected.evidence, inspected.by_hand, inspected.recovery);
+    if walks.refute_check(finding)? {
+        analysis.own = Candidate { cause: Cause::Refuted, proof: None, ..analysis.own };
+    }
     let own = analysis.own.confidence();
     let is_quoted = |it: &&Candidate| quoted.iter().any(|own| it.evidence.first() == Some(&own.evidence));
     let judged = Vec::from_iter(analysis.others.iter().filter(is_quoted).cloned());

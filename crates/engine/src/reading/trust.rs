@@ -7,6 +7,7 @@ use crate::cluster::kube::namespaces::system_namespaces;
 use crate::facts::Facts;
 use crate::knowledge::steps;
 use crate::objects::kube::Event;
+use crate::shell::Command;
 
 impl Candidate {
     /// This candidate's remedy with those steps marked.
@@ -14,6 +15,9 @@ impl Candidate {
         let Some(evidence) = self.evidence.first() else { return remedy };
         let trusted = match &self.cause {
             _ if is_from_application(facts, evidence) => Vec::new(),
+            Cause::Message { is_unconfirmed: true, .. } if !remedy.steps.iter().any(Command::is_from_own_fact) => {
+                Vec::new()
+            }
             // Ceph's own answers are state, also where they are sentences.
             Cause::Message { meaning, .. } if !evidence.source().is_ceph() && !meaning.message.run.is_empty() => {
                 let mut read = names::meant(facts, finding, evidence);

@@ -54,7 +54,7 @@ pub(super) fn of_provisioner(
 ) -> Result<Option<Candidate>, Gap> {
     let is_timeout = |it: &&Evidence| {
         matches!(it.source(), Source::Event { reason: "ProvisioningFailed", .. })
-            && matches!(csi_errors::Cause::of(&it.excerpt), csi_errors::Cause::Unreachable | csi_errors::Cause::Hangs)
+            && csi_errors::Cause::of(&it.excerpt).is_timeout()
     };
     let driver =
         finding.objects.iter().find(|it| it.kind == kinds::CSI_DRIVER.kind).filter(|_| !facts.is_without_rook());
@@ -62,7 +62,8 @@ pub(super) fn of_provisioner(
     if connects(walks, error, "osd")? {
         return Ok(None);
     }
-    let found = match optional(off_host_network(facts, &driver.name))?.flatten() {
+    let reaches_mons = connects(walks, error, "mon")?;
+    let found = match optional(off_host_network(facts, &driver.name))?.flatten().filter(|_| !reaches_mons) {
         Some((cause, remedy, [own, requested])) => {
             let mut found = candidate("controller-off-host-network", (cause, remedy), own, Hop::Next);
             found.evidence.push(requested);

@@ -2,8 +2,9 @@
 
 use std::cell::OnceCell;
 
-use crate::check::{Evidence, Source};
+use crate::check::{Basis, Evidence, Finding, Source};
 use crate::checks::net::network_path_broken::tested;
+use crate::cure::csi_errors::Cause;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::route::{self, Connections, Route};
 use crate::subject::Subject;
@@ -35,6 +36,13 @@ impl<'f, 's> Walks<'f, 's> {
         };
         let routes = self.routes.get_or_init(|| self.walk()).as_ref().map_err(Gap::clone)?;
         Ok(routes.iter().find(is_own).map(|(_, route)| route))
+    }
+
+    /// Whether the check has read a timeout as unreachable daemons, although they all answer the requester.
+    pub fn refute_check(&self, finding: &Finding) -> Result<bool, Gap> {
+        let is_cited = finding.cited().is_some_and(|it| Some(it.id.as_str()) == Cause::Unreachable.fact());
+        let error = finding.evidence.first().filter(|_| is_cited && finding.remedy.basis != Basis::Tested);
+        Ok(error.map(|it| self.of(it)).transpose()?.flatten().is_some_and(Route::is_clear))
     }
 
     fn walk(&self) -> Result<Vec<(&'f Subject, Route)>, Gap> {

@@ -8,7 +8,6 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::hop::caps;
 use crate::hop::next::volume::backend;
 use crate::hop::requester::{Role, provisioners};
-use crate::knowledge::HopTest;
 use crate::objects::kube::Claim;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -35,9 +34,7 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, are: Connections<'_>
     if cluster.without_rook {
         return route.then_connects(facts, &[], &["mon"], are).map(Some);
     }
-    let route = route.then_test(HopTest::ClusterId(id.to_owned()), String::new(), || {
-        Ok(Outcome::of(config::current(facts)?.iter().any(|it| it.id == id && !it.monitors.is_empty())))
-    })?;
+    let route = route.then_cluster_id(facts, id)?;
     if route.has_stopped() || !config::is_own(facts, id)? {
         return route.then_connects(facts, &[], &["mon"], are).map(Some);
     }

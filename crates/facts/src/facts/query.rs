@@ -80,13 +80,11 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
         volumes::VOLUME_LISTS => usage::python(include_str!("query/volumes.py")),
-        volumes::REMOVED_SUBVOLUMES => usage::python(include_str!("query/removed_subvolumes.py")),
         volumes::SNAPSHOT_UUIDS => [CLIENT, AS_ADMIN, volumes::LIST_SNAPSHOT_UUIDS].concat(),
         OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
         _ => usage::script(query)?,
     };
-    // A list is too long for the name of a file.
-    let name = if subject.is_empty() || query == volumes::REMOVED_SUBVOLUMES {
+    let name = if subject.is_empty() || query == volumes::VOLUME_LISTS {
         query.to_owned()
     } else {
         format!("{query}-{}", subject.replace([':', '/'], "_"))

@@ -2,9 +2,9 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::cluster::csi::claim_place;
 use crate::cluster::csi::config::{self, is_own};
 use crate::cluster::csi::pending_pvcs::unprovisioned;
-use crate::cluster::csi::{ceph_classes, claim_place};
 use crate::cluster::names::{grouped, is_name, name_some};
 use crate::facts::query::volumes::VolumeList;
 use crate::facts::{Facts, Gap, Select, Why, both, kinds, optional};
@@ -37,7 +37,7 @@ check! {
     /// # References
     /// ceph-csi: docs/design/proposals/rbd-snap-clone.md.
     "CSI030" "snapshot-missing" Csi,
-    needs: [Discovery, Volumes, StorageClasses, MonPods, Objects],
+    needs: [Discovery, MonPods, Objects],
     breaks: Backend,
 }
 
@@ -99,10 +99,10 @@ fn ready_contents<'s>(facts: &Facts<'s>) -> Result<Vec<&'s SnapshotContent>, Gap
         return Ok(Vec::new());
     }
     // Ceph is asked first: a content is marked for deletion before its snapshot goes.
-    let tables = optional(may_be_of_cephfs(facts, &snapshots).and_then(|may| {
-        let all = if may { &facts.fresh().fs_dump()?.filesystems[..] } else { &[] };
-        facts.fresh().each(all, |facts, it| of_filesystem(facts, it.id))
-    }));
+    let filesystems = facts.fresh().fs_dump();
+    let tables = optional(
+        filesystems.and_then(|all| facts.fresh().each(&all.filesystems, |facts, it| of_filesystem(facts, it.id))),
+    );
     both(both(optional(facts.volume_lists()), optional(facts.fresh().pools())), tables)?;
     let is_ready = |SnapshotContent { metadata, status, .. }: &SnapshotContent| {
         ready.contains(&metadata.name)
@@ -112,16 +112,6 @@ fn ready_contents<'s>(facts: &Facts<'s>) -> Result<Vec<&'s SnapshotContent>, Gap
             && time::older(facts, metadata.creation_timestamp, time::POD_START)
     };
     Ok(facts.list::<SnapshotContent>(None, Select::all())?.iter().filter(|it| is_ready(it)).collect())
-}
-
-/// Whether the source of one of them is not known to be an RBD PVC.
-fn may_be_of_cephfs(facts: &Facts<'_>, snapshots: &[&VolumeSnapshot]) -> Result<bool, Gap> {
-    let (pvs, classes) = both(facts.volumes(), ceph_classes(facts))?;
-    let is_rbd = |class: &str| classes.get(class).is_some_and(|it| family(&it.provisioner) == Some("rbd"));
-    let of_rbd = BTreeSet::from_iter(pvs.iter().filter(|it| is_rbd(&it.storage_class)).map(|it| &it.claim));
-    let source =
-        |it: &VolumeSnapshot| format!("{}/{}", it.metadata.namespace, it.spec.source.persistent_volume_claim_name);
-    Ok(snapshots.iter().any(|it| !of_rbd.contains(&source(it))))
 }
 
 /// `None` if it was not listed. ceph-csi keeps each snapshot as an image of its own. Without that pool any other may have it.

@@ -1,8 +1,5 @@
-mod retained;
-
 use std::collections::BTreeMap;
 
-use self::retained::removed;
 use super::mount_failing::failing_mounts;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -26,8 +23,7 @@ check! {
     /// # What it looks at
     /// The images of every pool and the subvolumes of every filesystem, compared with all Bound PVs of this cluster.
     /// Ceph is then asked for a missing one by its name, and the PV is read again. External clusters and static CephFS
-    /// volumes are not compared. A subvolume that was removed with `--retain-snapshots` is still listed, so Ceph is asked for
-    /// the paths of up to 64 that have a VolumeSnapshot.
+    /// volumes are not compared.
     ///
     /// # Why it matters
     /// The PV and the PVC stay Bound, and a pod that has a removed subvolume mounted stays Ready. The next mount fails.
@@ -36,7 +32,7 @@ check! {
     /// `rbd info <pool>/<image>`, `rbd trash ls <pool>`, or `ceph fs subvolume getpath <filesystem> <subvolume> <group>`.
     ///
     /// # Fix
-    /// Restore an image from the trash with `rbd trash restore`. Otherwise restore the files from a backup into a new
+    /// Restore an image from the trash with `rbd trash restore`. Otherwise restore the files from a VolumeSnapshot or a backup into a new
     /// PVC: a restored PV and PVC alone hold no data.
     ///
     /// # References
@@ -69,7 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let (rows, pvs) = both(facts.volumes(), facts.list::<PersistentVolume>(None, Select::all()))?;
     let bound = grouped(rows.iter().filter(|it| it.status == "Bound").map(|it| (it.name.as_str(), it)));
-    let (mut missing, mut listed, mut gaps, mut is_complete) = (Vec::new(), Vec::new(), Vec::new(), true);
+    let (mut missing, mut gaps, mut is_complete) = (Vec::new(), Vec::new(), true);
     for pv in pvs {
         let Some(&[row]) = bound.get(pv.metadata.name.as_str()).map(Vec::as_slice) else { continue };
         let Some(volume) = Volume::of(&facts.fresh(), pv)? else { continue };
@@ -78,20 +74,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Some(Some(list)) if list.error.is_none() && !list.names.contains(volume.name) => {
                 missing.push(Missing { row, volume, is_in_trash: list.trash.contains(volume.name) });
             }
-            Some(Some(list)) if list.error.is_none() => listed.push(Missing { row, volume, is_in_trash: false }),
             Some(Some(_)) => {}
             // CSI016 reports a pool or filesystem that is gone.
             Some(None) | None => is_complete = false,
         }
-    }
-    match removed(&facts.fresh(), listed) {
-        Ok((removed, are_all)) => {
-            missing.extend(removed);
-            is_complete &= are_all;
-        }
-        Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => {}
-        Err(Gap::Unknown(unknown)) => gaps.push(unknown),
-        Err(gap) => return Err(gap),
     }
     let groups = grouped(missing.into_iter().map(|it| ((it.volume.kind, it.volume.container, it.is_in_trash), it)));
     let findings = facts.each(groups.into_values(), |facts, group| confirmed(facts, group))?;
@@ -148,7 +134,7 @@ fn finding(ns: &str, missing: &[&Missing<'_>]) -> Option<Finding> {
         (kind, _) => (
             say!("the {} of {} does not exist in {}", kind.noun(), pvcs, volume.container),
             Remedy::proved(say!(
-                "find out whether it was renamed or moved. If it is gone, restore the files from a backup into a new PVC: a restored PV and PVC alone hold no data"
+                "find out whether it was renamed or moved. If it is gone, keep its VolumeSnapshots, and restore the files from one of them or from a backup into a new PVC: a restored PV and PVC alone hold no data"
             ))
             .step(Command::reads(volume.repeat(ns))),
         ),

@@ -1,7 +1,10 @@
-# Prints the names of the RBD images by pool, and of the CephFS subvolumes by filesystem. It opens none of them.
+# Prints the names of the RBD images by pool, and of the CephFS subvolumes by filesystem. It opens no image.
+# With an argument, it adds the UUIDs of the CephFS snapshots.
 # It runs in a mon pod, on Python 3.6, between single quotes.
+import errno
 import json
 import os
+import re
 import sys
 import threading
 import time
@@ -15,9 +18,13 @@ if TYPE_CHECKING:
     from typing import Any
 
 SECONDS = 4
+# For the subvolumes that have snapshots, at some milliseconds each.
+RETAINED_SECONDS = 0.5
 deadline = time.time() + SECONDS
 ceph = rados.Rados(name="client.admin", conf={"keyring": "/etc/ceph/keyring-store/keyring", "mon_host": os.environ["ROOK_CEPH_MON_HOST"], "client_mount_timeout": str(SECONDS)})
 ceph.connect()
+# They live until the exit, which is quicker than their shutdown.
+clients: "list[object]" = []
 
 
 def read(send: "Any", prefix: str, **arguments: object) -> "Any":
@@ -38,9 +45,43 @@ def images(pool: str) -> "dict[str, list[str]]":
     return {"names": names, "trash": trash}
 
 
-def subvolumes(filesystem: str) -> "dict[str, list[str]]":
+def snapshots(filesystem: str) -> "dict[str, int] | None":
+    """The inode of each, by its UUID. Rank 0 has their table. Other names belong to applications, and stay in the pod."""
+    import cephfs  # type: ignore[import-not-found]
+    try:
+        client = cephfs.LibCephFS(rados_inst=ceph)
+        clients.append(client)
+        client.init()
+        table = read(lambda *it: client.mds_command(filesystem + ":0", *it), "dump snaps", server="--server")
+    except (rados.Error, cephfs.Error):
+        return None
+    return {it["name"][-36:]: it["ino"] for it in table["snaps"] if re.search("[0-9a-f-]{36}$", it["name"])}
+
+
+def source(io: "Any", uuid: str) -> str:
+    """The subvolume of a snapshot, from the journal of ceph-csi."""
+    with rados.ReadOpCtx() as op:
+        values, _ = io.get_omap_vals_by_keys(op, ("csi.source",))
+        try:
+            io.operate_read_op(op, "csi.snap." + uuid)
+        except rados.ObjectNotFound:
+            return ""
+        return str(dict(values).get("csi.source", b"").decode())
+
+
+def subvolumes(filesystem: str) -> "dict[str, list[str] | None]":
     groups = [it["name"] for it in read(ceph.mgr_command, "fs subvolumegroup ls", vol_name=filesystem)]
-    return {"names": [it["name"] for group in groups for it in read(ceph.mgr_command, "fs subvolume ls", vol_name=filesystem, group_name=group)]}
+    names = {it["name"]: group for group in groups for it in read(ceph.mgr_command, "fs subvolume ls", vol_name=filesystem, group_name=group)}
+    inodes = snapshots(filesystem) if sys.argv[1] else None
+    io = ceph.open_ioctx(metadata_pools[filesystem])
+    io.set_namespace("csi")
+    end = time.time() + RETAINED_SECONDS
+    # One that was removed with --retain-snapshots is still listed, but has no path.
+    for uuid in {inode: uuid for uuid, inode in (inodes or {}).items()}.values():
+        name = source(io, uuid) if time.time() < end else ""
+        if name in names and ceph.mgr_command(json.dumps({"prefix": "fs subvolume getpath", "vol_name": filesystem, "group_name": names[name], "sub_name": name}), b"")[0] == -errno.ENOENT:
+            del names[name]
+    return {"names": list(names), "snapshots": None if inodes is None else list(inodes)}
 
 
 def attempt(work: "Callable[[str], object]", lists: "dict[str, object]", name: str) -> None:
@@ -54,7 +95,8 @@ status = read(ceph.mon_command, "status")
 # A request that waits for an MDS would hold up the mgr module through which ceph-csi provisions.
 has_files = status["mgrmap"]["available"] and not {"MDS_ALL_DOWN", "FS_DEGRADED", "MDS_DAMAGE", "MDS_SLOW_METADATA_IO", "MDS_SLOW_REQUEST"} & set(status["health"]["checks"])
 pools: "dict[str, object]" = {it["pool_name"]: None for it in read(ceph.mon_command, "osd pool ls", detail="detail") if "rbd" in it["application_metadata"] and not it["erasure_code_profile"]}
-filesystems: "dict[str, object]" = {it["name"]: None for it in read(ceph.mon_command, "fs ls")}
+metadata_pools = {it["name"]: it["metadata_pool"] for it in read(ceph.mon_command, "fs ls")}
+filesystems: "dict[str, object]" = dict.fromkeys(metadata_pools)
 jobs = [(images, pools, it) for it in pools] + [(subvolumes, filesystems, it) for it in filesystems if has_files]
 threads = [threading.Thread(target=attempt, args=it, daemon=True) for it in jobs]
 for thread in threads:

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, Select, kinds, optional};
+use crate::objects::snapshot::VolumeSnapshot;
 
 pub(in crate::facts) const VOLUME_LISTS: &str = "volume-lists";
-pub(in crate::facts) const REMOVED_SUBVOLUMES: &str = "removed-subvolumes";
 pub(in crate::facts) const SNAPSHOT_UUIDS: &str = "snapshot-uuids";
 /// Rank 0 has the table of all snapshots. Names that do not end with a UUID are an application's, and stay in the pod.
 pub(super) const LIST_SNAPSHOT_UUIDS: &str = r#"require ceph python3; admin ceph tell "mds.$1:0" dump snaps --server | python3 -I -S -c 'import json, re, sys; json.dump([it["name"][-36:] for it in json.load(sys.stdin)["snaps"] if re.search("[0-9a-f-]{36}$", it["name"])], sys.stdout)'"#;
@@ -26,22 +26,26 @@ pub struct VolumeLists {
 pub struct VolumeList {
     pub names: BTreeSet<String>,
     pub trash: BTreeSet<String>,
+    /// The UUIDs of the snapshots in a filesystem, if they were listed.
+    pub snapshots: Option<BTreeSet<String>>,
     pub error: Option<String>,
 }
 
 impl<'s> Facts<'s> {
-    /// From the last mon, which leaves the first to the other queries.
+    /// From the last mon, which leaves the first to the other queries. An MDS is asked only if there are VolumeSnapshots.
     pub fn volume_lists(&self) -> Result<&'s VolumeLists, Gap> {
-        self.query(self.last_mon()?, "mon", VOLUME_LISTS, "")
+        let aside = self.fresh();
+        let snapshots = match optional(aside.installed(kinds::VOLUME_SNAPSHOT))? {
+            Some(true) => optional(aside.list::<VolumeSnapshot>(None, Select::all()))?.unwrap_or_default(),
+            _ => &[],
+        };
+        self.query(self.last_mon()?, "mon", VOLUME_LISTS, if snapshots.is_empty() { "" } else { "snapshots" })
     }
 
-    /// Those of these `filesystem/group/subvolume` that have no path. One whose snapshots were retained is still listed.
-    pub fn removed_subvolumes(&self, specs: &[String]) -> Result<&'s BTreeSet<String>, Gap> {
-        self.query(self.last_mon()?, "mon", REMOVED_SUBVOLUMES, &specs.join(","))
-    }
-
-    /// Of the snapshots in a filesystem.
+    /// Of the snapshots in a filesystem. The lists lack them while an MDS is unhealthy, and in an older capture.
     pub fn snapshot_uuids(&self, filesystem: &str) -> Result<&'s BTreeSet<String>, Gap> {
-        self.query(self.last_mon()?, "mon", SNAPSHOT_UUIDS, filesystem)
+        let listed =
+            optional(self.volume_lists())?.and_then(|it| it.filesystems.get(filesystem)?.as_ref()?.snapshots.as_ref());
+        listed.map_or_else(|| self.query(self.last_mon()?, "mon", SNAPSHOT_UUIDS, filesystem), Ok)
     }
 }

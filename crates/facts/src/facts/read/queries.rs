@@ -27,7 +27,7 @@ pub(super) fn parse(name: &str, text: &[u8]) -> Result<Parsed, String> {
         volumes::VOLUME_LISTS => {
             view::<volumes::VolumeLists>(serde_json::from_slice(text).map_err(|it| it.to_string())?)
         }
-        volumes::SNAPSHOT_UUIDS | volumes::REMOVED_SUBVOLUMES => view::<BTreeSet<String>>(value(text)?),
+        volumes::SNAPSHOT_UUIDS => view::<BTreeSet<String>>(value(text)?),
         query::SYSCTLS => view::<BTreeMap<String, i64>>(value(text)?),
         query::OVN_PORTS => {
             let table = value(text)?;

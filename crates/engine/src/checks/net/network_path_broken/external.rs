@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::NOT_PROBED;
 use super::waiting::{Waiting, waiting};
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Source};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Source, Summary};
 use crate::cluster::mon::EXTERNAL;
 use crate::cluster::names::grouped;
 use crate::cluster::unread::is_skipped;
@@ -19,7 +19,7 @@ use crate::say;
 use crate::shell::Command;
 
 pub(super) fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let Waiting { requesters, resources, gaps, .. } = waiting(facts)?;
+    let Waiting { requesters, resources, cephfs_nodes, gaps, .. } = waiting(facts)?;
     if requesters.is_empty() {
         return Ok(Answered::NotApplicable(EXTERNAL));
     }
@@ -31,7 +31,8 @@ pub(super) fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if tried.origins.is_empty() && tried.unread.is_empty() {
         return Ok(Answered::NotApplicable(NOT_PROBED));
     }
-    let groups = grouped(tried.failures().into_iter().map(|it| ((it.to.kind, it.is_of_mtu()), it)));
+    let needed = tried.failures().into_iter().filter(|it| it.to.kind != "mds" || cephfs_nodes.contains(it.from.node));
+    let groups = grouped(needed.map(|it| ((it.to.kind, it.is_of_mtu()), it)));
     let findings = groups.values().map(|it| finding(facts, it, &resources)).collect::<Result<Vec<_>, _>>()?;
     Ok(Answered::judged(findings.into_iter().flatten().collect()).blind([tried.unread.clone(), gaps].concat()))
 }
@@ -52,7 +53,7 @@ fn finding(facts: &Facts<'_>, failures: &[Failure<'_, '_>], resources: &[ObjectR
         false => (
             say!("{} cannot connect to {} at port {}", requester.name(), daemons, ports),
             Remedy::proved(say!(
-                "if {} is running, allow TCP 3300, 6789 and 6800-7568 to it from this cluster's nodes and pods, in every firewall, NetworkPolicy and route between them",
+                "check that Ceph runs on {}, and allow TCP 3300, 6789 and 6800-7568 there from this cluster's nodes and pods, in every firewall, NetworkPolicy and route between them",
                 hosts
             ))
             .step(Command::reads(first.from.repeat(first.result)))
@@ -63,20 +64,20 @@ fn finding(facts: &Facts<'_>, failures: &[Failure<'_, '_>], resources: &[ObjectR
     let resources = resources.iter().filter(|_| blocked.iter().any(|it| it.role == Role::Operator)).cloned();
     let waiting = BTreeSet::from_iter(blocked.iter().copied().filter_map(Requester::object).chain(resources));
     let pod = ObjectRef::pod_row(requester.pod, &requester.pod.ns, first.from.access.pod.stable_name());
-    let summary = say!("{}, although the external cluster answers", symptom);
+    let summary = say!("{}, although the external cluster answers", symptom).with_headline(symptom.clone());
     let Some(finding) = about(Severity::Critical, &[pod], summary, remedy) else { return Ok(None) };
     let mounting = blocked.iter().filter(|it| it.role == Role::NodePlugin).map(|it| Place::node(&it.pod.node));
     let finding =
         finding.detail(first.to.kind).also(waiting).at(mounting).evidence(failures.iter().take(3).map(measured));
     let setting = match requester.role {
-        Role::Provisioner(driver) if !first.is_of_mtu() => {
+        Role::Provisioner(driver) if first.to.kind == "mon" && !first.is_of_mtu() => {
             optional(off_host_network(&facts.fresh(), driver))?.flatten()
         }
         _ => None,
     };
     Ok(Some(match setting {
         Some((cause, remedy, evidence)) => {
-            Finding { summary: finding.summary.clone().probably_because(cause), remedy, ..finding }
+            Finding { summary: Summary::from(symptom).probably_because(cause), remedy, ..finding }
                 .evidence(evidence)
                 .inferred()
         }

@@ -29,6 +29,8 @@ pub(super) struct Waiting<'s> {
     pub requesters: Vec<Requester<'s>>,
     /// Those of the operator's requests.
     pub resources: Vec<ObjectRef>,
+    /// Those on which a pod waits for a CephFS volume.
+    pub cephfs_nodes: BTreeSet<&'s str>,
     /// I/O gets no answer, which a fault between two daemons can cause too.
     pub has_hung: bool,
     pub gaps: Vec<Unknown>,
@@ -46,7 +48,9 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let pods = pods.filter(|(pod, class)| {
         has_waited(pod.unready_since()) && reads.take(is_served_here(facts, class)) == Some(true)
     });
-    let starting = BTreeSet::from_iter(pods.map(|(pod, _)| pod.spec.node_name.as_str()));
+    let pods = Vec::from_iter(pods.map(|(pod, class)| (pod.spec.node_name.as_str(), family(&class.provisioner))));
+    let starting = BTreeSet::from_iter(pods.iter().map(|(node, _)| *node));
+    let cephfs_nodes = pods.iter().filter(|(_, family)| *family == Some("cephfs")).map(|(node, _)| *node).collect();
     let resources = [unfinished_resources(facts, &mut reads.failed), unbound(facts)].map(|it| reads.take(it));
     let resources = Vec::from_iter(resources.iter().flatten().flatten().filter_map(Subject::to_object).take(RESOURCES));
     let status = reads.take(facts.ceph_cluster()).map(|it| &it.status);
@@ -64,7 +68,7 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let nodes = hanging.iter().chain(starting.difference(&hanging)).take(NODES);
     requesters.extend(nodes.filter_map(|node| reads.take(node_plugin(facts, node))?));
     gaps.extend(std::mem::take(&mut reads.failed).into_iter().filter(has_failed));
-    reads.finish(Waiting { requesters, resources, has_hung: !hanging.is_empty(), gaps })
+    reads.finish(Waiting { requesters, resources, cephfs_nodes, has_hung: !hanging.is_empty(), gaps })
 }
 
 /// Whether its driver connects to this cluster's daemons. That of NFS connects to a gateway.
