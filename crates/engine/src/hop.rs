@@ -7,6 +7,7 @@ mod endpoints;
 pub(crate) mod external;
 pub(crate) mod faults;
 pub(crate) mod gateway;
+pub(crate) mod leader;
 pub(crate) mod next;
 mod path;
 pub(crate) mod requester;

@@ -5,19 +5,22 @@ use std::net::SocketAddr;
 
 pub(crate) use super::endpoints::{Endpoint, Peers};
 use super::endpoints::{of_mds_or_mgr, of_mon, of_osd};
-use super::requester::{Requester, Role};
+use super::requester::{Requester, Role, node_plugin};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::mon::{ENDPOINTS, PREFIX, mons};
 use crate::cluster::net::networks::storage_networks;
 use crate::cluster::node::node_access::Access;
 use crate::facts::inspect::network::{Seen, Way};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Unknown, both, optional};
+use crate::facts::{Fact, Facts, Gap, Unknown, both, optional};
 use crate::objects::kube::ConfigMap;
+use crate::time;
 
 /// Nodes with symptoms that are probed, and nodes in all.
 const SUSPECTS: usize = 3;
 const NODES: usize = 4;
+/// Node plugins that are probed for comparison. One of them may be on the node of the daemon.
+const PEER_PLUGINS: usize = 2;
 /// Daemons that are probed from their own pods.
 const DAEMONS: usize = 5;
 /// A requester connects to one OSD on each of so many nodes.
@@ -111,7 +114,8 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let others = Vec::from_iter(others.into_iter().flatten().flatten().filter(|it| it.is_well() && is_usable(it)));
     let filesystems = if is_wanted("mds") && !others.is_empty() { optional(aside.fs_dump()) } else { Ok(None) };
     let open = |rows: &[&'s PodRow]| facts.each(rows.to_vec(), |facts, row| facts.pod(&row.ns, &row.name));
-    let clients = facts.each(from.iter().copied(), |facts, it| it.access(facts));
+    let peers = peer_plugins(&aside, &from, &chosen)?;
+    let clients = facts.each(from.iter().copied().chain(&peers), |facts, it| it.access(facts));
     let map = optional(facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS));
     let ((((hosts, pairs), mon_pods), (others, clients)), (map, (dump, filesystems))) = both(
         both(both(both(open(&chosen), open(&pairs)), open(&mon_rows)), both(open(&others), clients)),
@@ -169,6 +173,22 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
         let pod = waiting.iter().find(|it| it.name == origin.access.pod.metadata.name);
         origin.requester = pod.map(|it| Requester::daemon(it));
     }
-    let unread = [results.blind, hosts.blind, pairs.blind, mon_pods.blind, others.blind, clients.blind].concat();
+    let mut unread = [results.blind, hosts.blind, pairs.blind, mon_pods.blind, others.blind, clients.blind].concat();
+    unread.retain(|it| match &it.fact {
+        Fact::Inspect { pod, .. } | Fact::Object { name: pod, .. } => peers.iter().all(|it| it.pod.name != *pod),
+        _ => true,
+    });
     Ok(Probed { origins, endpoints, unread })
+}
+
+/// A node plugin is on the host network, unlike the daemons. Only another one shows whether its node or the other end filters.
+fn peer_plugins<'s>(
+    facts: &Facts<'s>,
+    from: &[&Requester<'s>],
+    daemons: &[&PodRow],
+) -> Result<Vec<Requester<'s>>, Gap> {
+    let nodes = Vec::from_iter(from.iter().filter(|it| it.role == Role::NodePlugin).map(|it| &it.pod.node));
+    let others = daemons.iter().filter(|it| !nodes.is_empty() && !nodes.contains(&&it.node)).take(PEER_PLUGINS);
+    let found = facts.each(others, |facts, it| node_plugin(facts, &it.node))?.seen.into_iter().filter_map(|(_, it)| it);
+    Ok(found.filter(|it| !it.pod.has_started_within(time::FIRST_RETRIES)).collect())
 }

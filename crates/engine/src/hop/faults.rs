@@ -136,6 +136,10 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         ranked.sort_by_key(|(_, count)| Reverse(*count));
         let Some(&(node, (paths, _))) = ranked.first() else { break };
         let peer = ranked.get(1).filter(|(_, (count, _))| !is_local && *count == paths).map(|(peer, _)| *peer);
+        let mut alike = failures.iter().filter(|it| it.mechanism == mechanism);
+        let is_of_source =
+            peer.is_some() && alike.all(|it| it.from.node == first.from.node && works_from_third_node(probed, it));
+        let (node, peer) = if is_of_source { (first.from.node, None) } else { (node, peer) };
         let is_explained = |it: &Failure<'_, '_>| {
             it.from.node == node || (it.to.node == node && mechanism != Mechanism::NoServiceRouting)
         };
@@ -144,6 +148,16 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         faults.push(Fault { node, peer, pod: None, has_neighbour: false, failures: explained });
     }
     faults
+}
+
+/// Whether a requester of the same role, on neither of the two nodes, gets through.
+fn works_from_third_node(probed: &Probed<'_>, Failure { from, to, .. }: &Failure<'_, '_>) -> bool {
+    let is_alike = |other: &Origin<'_>| {
+        from.requester.as_ref().zip(other.requester.as_ref()).is_some_and(|(one, other)| one.role == other.role)
+    };
+    let mut others =
+        probed.origins.iter().filter(|it| from.is_client() && is_alike(it) && ![from.node, to.node].contains(&it.node));
+    others.any(|it| it.result(to.address).is_some_and(|way| connects(way) && way.whole != Some(false)))
 }
 
 fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoint<'s>) -> Option<Failure<'p, 's>> {

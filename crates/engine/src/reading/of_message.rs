@@ -4,7 +4,7 @@ use super::candidate::{Candidate, Cause, Hop};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::walks::Walks;
-use super::{Analysis, deleted_account, egress_policy, host_path, names, redundant, scope};
+use super::{Analysis, deleted_account, egress_policy, host_path, looked, names, redundant, scope};
 use crate::check::{Evidence, Finding, ObjectRef, Proof, Remedy, RuledOut, Source, Text, named};
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::kube::refusal::{Refusal, granted, refusal};
@@ -77,7 +77,7 @@ pub(super) fn add(
     // A looser match of the same line says more only if it is more certain.
     let mut surest = None;
     for meaning in known {
-        let candidate = of_fact(meaning, observation, walks, versions, denied.is_some())?;
+        let candidate = of_fact(facts, finding, meaning, observation, walks, versions, denied.is_some())?;
         let certainty = Some(candidate.confidence());
         if certainty > surest {
             surest = certainty;
@@ -190,6 +190,8 @@ fn ignores_output(message: &Message, text: &str) -> bool {
 }
 
 fn of_fact(
+    facts: &Facts<'_>,
+    finding: &Finding,
     meaning: Meaning,
     observation: &Observation,
     walks: &Walks<'_, '_>,
@@ -210,7 +212,9 @@ fn of_fact(
         is_denied || matches!(observation.evidence.source(), Source::Event { reason: "FailedCreate", .. });
     let is_read =
         !is_generic && !is_version_unknown && !source.is_anonymous() && (is_decision || is_confirmed(message));
-    let is_unconfirmed = !is_read && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear());
+    let is_unconfirmed = !is_read
+        && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear())
+        && !quotes_current_value(facts, finding, &observation.evidence, &meaning)?;
     // An answer says why the request was refused. A timeout says nothing, once every hop has passed.
     let is_guess = is_generic || (is_unconfirmed && csi_errors::Cause::of(observation.text()).is_timeout());
     let proof = (!is_guess).then_some(if is_read { Proof::Read } else { Proof::Message });
@@ -224,6 +228,12 @@ fn of_fact(
         is_chosen: false,
         lasts,
     })
+}
+
+/// Whether a field that the fact names has a value that the message quotes.
+fn quotes_current_value(facts: &Facts<'_>, finding: &Finding, said: &Evidence, meaning: &Meaning) -> Result<bool, Gap> {
+    let fields = looked::at(facts, finding, said, meaning.message, &names::of_meaning(facts, finding, said, meaning))?;
+    Ok(fields.iter().any(|field| meaning.words.values().any(|it| *it == field.excerpt)))
 }
 
 /// Whether the conditions of a fact show its cause, and not only that it applies to this kind of cluster.

@@ -4,10 +4,10 @@ use super::{Connections, Outcome, Route};
 use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::csi::{ceph_classes, config};
 use crate::facts::query::newest_user;
-use crate::facts::{Facts, Gap, both, kinds};
-use crate::hop::caps;
+use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::hop::next::volume::backend;
 use crate::hop::requester::{Role, provisioners};
+use crate::hop::{caps, leader};
 use crate::objects::kube::Claim;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -24,12 +24,15 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, are: Connections<'_>
     let [secret, secret_ns] =
         ["name", "namespace"].map(|it| parameter(&format!("csi.storage.k8s.io/provisioner-secret-{it}")));
     let (cluster, from) = (facts.cluster()?, provisioners(facts, &class.provisioner)?);
-    let route = Route::new(say!("provisioner"))
-        .then(say!("pod runs"), || match from.is_empty() {
-            true => Outcome::unfinished(facts, &Subject::object(kinds::CSI_DRIVER, "", &class.provisioner)),
-            false => Ok(Outcome::Passed),
-        })?
-        .then_secret(facts, secret_ns, secret)?;
+    let route = Route::new(say!("provisioner")).then(say!("pod runs"), || match from.is_empty() {
+        true => Outcome::unfinished(facts, &Subject::object(kinds::CSI_DRIVER, "", &class.provisioner)),
+        false => Ok(Outcome::Passed),
+    })?;
+    let route = match optional(leader::election(facts, &class.provisioner))?.flatten() {
+        Some(_) => route.then(say!("holds the Lease"), || Ok(Outcome::InProgress))?,
+        None => route,
+    };
+    let route = route.then_secret(facts, secret_ns, secret)?;
     let id = parameter("clusterID");
     if cluster.without_rook {
         return route.then_connects(facts, &[], &["mon"], are).map(Some);

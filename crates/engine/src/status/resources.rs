@@ -3,6 +3,7 @@
 use super::error::Error;
 use super::{OfPart, Phase, Status, message, worst_part};
 use crate::check::{Activity, Evidence};
+use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::rook::failures::still_failing;
 use crate::cluster::rook::operator::operator_log;
 use crate::cluster::rook::rollout::{RECONCILE_ENDS, Replaced, is_rolling, progressing};
@@ -103,13 +104,18 @@ fn offline(facts: &Facts<'_>, filesystem: &Subject, name: &str, of_part: OfPart)
     }))
 }
 
-/// Whether Ceph reports no more than an MDS that takes over. Only an update by the operator stops the standbys too.
+/// Whether Ceph reports no more than an MDS that takes over. Only an update by the operator stops the standbys too,
+/// and a drain may evict the only MDS.
 pub(crate) fn only_fails_over(facts: &Facts<'_>) -> Result<bool, Gap> {
     let is_updated = Replaced::read(facts)?.deployments().any(|it| it.starts_with("rook-ceph-mds-"))
         || reconcile(facts)?.phase == Phase::InProgress;
+    let is_drained = !in_maintenance(facts)?.is_empty();
     let mut codes = facts.ceph_health()?.checks.keys().filter(|it| it.starts_with("MDS_") || it.starts_with("FS_"));
-    Ok(codes.all(|it| {
-        ["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY"].contains(&it.as_str()) || (it == "MDS_ALL_DOWN" && is_updated)
+    Ok(codes.all(|it| match it.as_str() {
+        "FS_DEGRADED" | "MDS_INSUFFICIENT_STANDBY" => true,
+        "MDS_ALL_DOWN" => is_updated || is_drained,
+        "FS_WITH_FAILED_MDS" => is_drained,
+        _ => false,
     }))
 }
 

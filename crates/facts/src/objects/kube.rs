@@ -187,5 +187,7 @@ pub struct Lease {
 #[serde(default, rename_all = "camelCase")]
 pub struct LeaseSpec {
     pub holder_identity: String,
+    pub acquire_time: Option<Timestamp>,
     pub renew_time: Option<Timestamp>,
+    pub lease_duration_seconds: u32,
 }

@@ -9,6 +9,7 @@ use crate::cluster::kube::pods::is_lost;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::findings::scaled;
+use crate::hop::leader::leases;
 use crate::lang::listed;
 use crate::objects::kube::{Lease, Pod};
 use crate::say;
@@ -78,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The current or last leader: external-provisioner names its Lease after the driver. The fault is known without it.
 fn leader(facts: &Facts<'_>, controller: &Plugin<'_>) -> Result<Option<Evidence>, Gap> {
-    let name = controller.driver().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+    let [name, _] = leases(controller.driver());
     let Ok(Some(lease)) = facts.object::<Lease>(&controller.metadata.namespace, &name).settled()? else {
         return Ok(None);
     };

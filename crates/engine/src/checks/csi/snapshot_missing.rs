@@ -132,7 +132,7 @@ fn of_pool<'s>(facts: &Facts<'s>, cluster_id: &str, id: i64) -> Result<Option<Li
     Ok(Some(Listed { command: format!("rbd ls {container}"), container, present, in_trash }))
 }
 
-/// `None` unless rank 0 is active.
+/// `None` unless rank 0 is active, and has answered.
 fn of_filesystem<'s>(facts: &Facts<'s>, id: i64) -> Result<Option<Listed<'s>>, Gap> {
     let Some(map) = facts.fs_dump()?.filesystems.iter().find(|it| it.id == id).map(|it| &it.mdsmap) else {
         return Ok(Some(Listed::gone(format!("filesystem ID {id}"), "ceph fs dump")));
@@ -140,7 +140,8 @@ fn of_filesystem<'s>(facts: &Facts<'s>, id: i64) -> Result<Option<Listed<'s>>, G
     if !is_name(&map.fs_name) || !map.info.values().any(|it| it.rank == 0 && it.state == "up:active") {
         return Ok(None);
     }
-    let present = facts.snapshot_uuids(&map.fs_name)?.iter().map(String::as_str).collect();
+    let Some(present) = facts.snapshot_uuids(&map.fs_name)? else { return Ok(None) };
+    let present = present.iter().map(String::as_str).collect();
     let command = format!("ceph tell mds.{}:0 dump snaps --server", map.fs_name);
     Ok(Some(Listed { container: map.fs_name.clone(), present, in_trash: BTreeSet::new(), command }))
 }

@@ -107,8 +107,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             }
             let patience = if status.is_some_and(is_whole) { time::RECOVERY } else { time::MAINTENANCE };
             let found = cordoned(row, object(row), &held, &budgets, &left, facts.now(), patience);
-            // A drain that waits for nothing does not finish by itself.
-            let goes_on = patience > time::RECOVERY || budgets.is_empty() || left.is_empty();
+            // A drain that has long waited for nothing does not finish by itself.
+            let is_new = time::is_within(facts, object(row).and_then(cordoned_at), patience);
+            let goes_on = is_new || budgets.is_empty() || left.is_empty();
             let is_planned = planned.contains(row.name.as_str()) && goes_on;
             let severity = match object(row).is_some_and(is_cordoned_by_fix) {
                 true => Severity::Warning,

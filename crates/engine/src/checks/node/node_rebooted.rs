@@ -6,6 +6,7 @@ use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
 use crate::check::{Basis, Severity};
 use crate::cluster::node::boots::{Boot, boots};
+use crate::facts::optional;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known};
 use crate::findings::about;
@@ -54,7 +55,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = boots.blind;
     let all_booted = known(nodes, &mut gaps).is_some_and(|nodes| is_cold_start(nodes, &seen, facts.now()));
     // The monitors of an external cluster are on other machines.
-    if all_booted && !facts.cluster()?.external && !has_quorum(facts)? {
+    if all_booted && !facts.cluster()?.external && !has_quorum(facts)? && !has_answered_since(facts, &seen)? {
         return Ok(Answered::judged(Vec::from_iter(cold_start(&seen))).blind(gaps));
     }
     let findings = seen.iter().map(|(node, boot)| rebooted(node, boot)).collect();
@@ -69,6 +70,13 @@ fn is_cold_start(nodes: &[NodeRow], boots: &BTreeMap<String, Boot>, now: Timesta
     up.peek().is_some()
         && youngest.is_some_and(|age| age <= COLD_START)
         && up.all(|node| boots.get(&node.name).is_some_and(|boot| age(boot) <= TOGETHER))
+}
+
+/// Whether the operator has reached Ceph since the first of these boots, as it does while nodes restart in turn.
+fn has_answered_since(facts: &Facts<'_>, boots: &BTreeMap<String, Boot>) -> Result<bool, Gap> {
+    let ceph = optional(facts.fresh().ceph_cluster())?.map(|it| &it.status.ceph);
+    let recent = boots.values().map(|it| it.at).filter(|at| facts.now().duration_since(*at).as_secs() <= TOGETHER);
+    Ok(ceph.is_some_and(|it| !it.details.contains_key("error") && it.last_checked.parse().ok() > recent.min()))
 }
 
 /// Only decides between context and cause; a cluster that cannot be queried is judged by its monitor pods.

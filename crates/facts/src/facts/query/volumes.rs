@@ -42,10 +42,12 @@ impl<'s> Facts<'s> {
         self.query(self.last_mon()?, "mon", VOLUME_LISTS, if snapshots.is_empty() { "" } else { "snapshots" })
     }
 
-    /// Of the snapshots in a filesystem. The lists lack them while an MDS is unhealthy, and in an older capture.
-    pub fn snapshot_uuids(&self, filesystem: &str) -> Result<&'s BTreeSet<String>, Gap> {
-        let listed =
-            optional(self.volume_lists())?.and_then(|it| it.filesystems.get(filesystem)?.as_ref()?.snapshots.as_ref());
-        listed.map_or_else(|| self.query(self.last_mon()?, "mon", SNAPSHOT_UUIDS, filesystem), Ok)
+    /// Of the snapshots in a filesystem; `None` if it was not listed. An older capture has them in a query of their own.
+    pub fn snapshot_uuids(&self, filesystem: &str) -> Result<Option<&'s BTreeSet<String>>, Gap> {
+        match optional(self.volume_lists())?.map(|it| it.filesystems.get(filesystem).and_then(Option::as_ref)) {
+            Some(Some(VolumeList { snapshots: Some(listed), .. })) => Ok(Some(listed)),
+            Some(None | Some(VolumeList { error: Some(_), .. })) => Ok(None),
+            _ => self.query(self.last_mon()?, "mon", SNAPSHOT_UUIDS, filesystem).map(Some),
+        }
     }
 }
