@@ -1,5 +1,8 @@
 //! The hops of a request: what is tested, from where, and which end gets the blame.
 
+mod external;
+mod messages;
+
 use rookdoctor::facts::archive::Tree;
 use serde_json::{Value, json};
 
@@ -315,6 +318,7 @@ fn role_without_snapshot_contents_keeps_its_exit_status() {
     fixture.double.deny("list", "volumesnapshotcontents");
     let ran = fixture.run("diagnose");
     assert_eq!(ran.code, Some(0), "{ran:?}");
+    assert!(ran.says("not verified: snapshots"), "{ran:?}");
 }
 
 #[test]
@@ -325,4 +329,51 @@ fn contents_are_read_after_ceph_was_asked() {
     let at =
         |part: &str| requests.iter().position(|it| it.contains(part)).unwrap_or_else(|| panic!("{part}: {requests:?}"));
     assert!(at("snapshot-uuids-shared") < at("volumesnapshotcontents"), "{requests:?}");
+}
+
+#[test]
+fn node_is_blamed_alone_only_if_the_plugin_of_a_third_node_gets_through() {
+    const CUT: &str = "node-cannot-reach-mds";
+    let alone = roots(capture(CUT));
+    assert!(alone.starts_with("NET027") && alone.contains("for connections from node3"), "{alone}");
+    let without_peers = ["nodeplugin-5mw4q", "nodeplugin-l85g6"]
+        .into_iter()
+        .fold(capture(CUT), |tree, pod| edited(tree, &[PROBE, pod], |it| *it = json!({})));
+    let both = roots(without_peers);
+    assert!(both.starts_with("NET027") && both.contains("between"), "{both}");
+}
+
+#[test]
+fn snapshots_of_cephfs_come_with_the_list_of_its_subvolumes() {
+    let fixture = Fixture::serve(capture("subvolume-removed-snapshots-retained"));
+    let ran = fixture.run("diagnose");
+    assert!(ran.says("CSI029") && !ran.says("CSI030"), "{ran:?}");
+    assert!(fixture.double.requests().iter().all(|it| !it.contains("snapshot-uuids")));
+}
+
+#[test]
+fn peer_plugin_that_fails_alone_is_no_cause() {
+    let with = |tree, pod: &str, error: &str| {
+        edited(tree, &[PROBE, pod], |seen| {
+            each(&mut seen["ways"], |way| {
+                if way["to"].as_str().unwrap().ends_with(" 6800") {
+                    way["error"] = error.into();
+                }
+            });
+        })
+    };
+    let open = with(capture("node-cannot-reach-mds"), "nodeplugin-rfdtl", "");
+    assert!(!roots(with(open, "nodeplugin-l85g6", "timeout")).contains("NET027"));
+}
+
+#[test]
+fn list_that_was_tested_in_part_is_not_verified() {
+    let says = |is_partial: bool| {
+        let tree = edited(capture("helm-release-failed"), &[NAMES, "status=failed"], |it| *it = json!([]));
+        let tree = edited(tree, &["inspect_volume-lists.stdout"], |it| {
+            it["filesystems"]["shared"]["is_partial"] = is_partial.into()
+        });
+        Fixture::serve(tree).run("diagnose").says("not verified: images and subvolumes")
+    };
+    assert_eq!([false, true].map(says), [false, true]);
 }

@@ -6,7 +6,7 @@ use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{Cost, Fact, Reading, Source, Why};
 use serde_json::{Value, json};
 
-use crate::fixes::{after, tree};
+use crate::fixes::{after, capture, tree};
 use crate::rollback::edited;
 use crate::support;
 
@@ -163,12 +163,12 @@ fn error_on_the_line_below_its_header_is_read() {
 struct ChangedBetweenReads {
     earlier: Bundle,
     later: Bundle,
+    is_early: fn(&Fact) -> bool,
 }
 
 impl Source for ChangedBetweenReads {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
-        if matches!(fact, Fact::List { kind, .. } if kind.kind == "Deployment") { &self.earlier } else { &self.later }
-            .fetch(fact)
+        if (self.is_early)(fact) { &self.earlier } else { &self.later }.fetch(fact)
     }
     fn now(&self) -> jiff::Timestamp {
         self.later.now()
@@ -185,8 +185,61 @@ impl Source for ChangedBetweenReads {
 fn csi_operator_that_becomes_ready_between_two_reads_is_no_fault() {
     let down = support::Scenario::named("CSI019-manager-out-of-memory");
     let is_reported = |later| {
-        let source = ChangedBetweenReads { earlier: support::bundle(down.tree()), later: support::bundle(later) };
+        let is_early = |fact: &Fact| matches!(fact, Fact::List { kind, .. } if kind.kind == "Deployment");
+        let source =
+            ChangedBetweenReads { earlier: support::bundle(down.tree()), later: support::bundle(later), is_early };
         support::run(&source).findings.iter().any(|it| it.check.code == "CSI019")
     };
     assert_eq!([support::base(&down.base), down.tree()].map(is_reported), [false, true]);
+}
+
+#[test]
+fn osd_that_becomes_ready_between_two_reads_is_no_fault() {
+    let unready = || {
+        let name =
+            support::names(&healthy(), "namespaces/rook-ceph/core/pods").into_iter().find(|it| it.contains("-osd-1-"));
+        edited(healthy(), PODS, &name.unwrap(), |it| it["status"]["containerStatuses"][0]["ready"] = false.into())
+    };
+    let is_reported = |later| {
+        let is_early = |fact: &Fact| matches!(fact, Fact::Rows { .. });
+        let source =
+            ChangedBetweenReads { earlier: support::bundle(unready()), later: support::bundle(later), is_early };
+        support::run(&source)
+            .findings
+            .iter()
+            .any(|it| it.check.code == "OSD007" && it.finding.severity > rookdoctor::check::Severity::Info)
+    };
+    let conditions = json!([{"type": "Ready", "status": "False", "lastTransitionTime": ago(600)}]);
+    let name =
+        support::names(&healthy(), "namespaces/rook-ceph/core/pods").into_iter().find(|it| it.contains("-osd-1-"));
+    let still = edited(unready(), PODS, &name.unwrap(), |it| it["status"]["conditions"] = conditions.clone());
+    assert_eq!([healthy(), still].map(is_reported), [false, true]);
+}
+
+#[test]
+fn lease_of_the_old_attacher_excuses_a_mount_only_until_it_expires() {
+    let with_duration = |seconds: u32| {
+        let (leases, name) = (
+            "namespaces/rook-ceph/coordination.k8s.io/leases.yaml",
+            "external-attacher-leader-rook-ceph-cephfs-csi-ceph-com",
+        );
+        let set = |tree, name| edited(tree, leases, name, |it| it["spec"]["leaseDurationSeconds"] = seconds.into());
+        [name, "rook-ceph-cephfs-csi-ceph-com"].into_iter().fold(capture("attacher-waits-for-its-lease"), set)
+    };
+    assert_eq!([137, 15].map(|it| is_fault(with_duration(it), "CSI011")), [false, true]);
+}
+
+#[test]
+fn boots_are_no_cold_start_if_ceph_has_answered_since_the_first() {
+    let (cold, clusters) = (tree("MON001-no-socket-answers"), "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml");
+    let status = json!({"health": "HEALTH_WARN", "lastChecked": support::bundle(cold.clone()).now().to_string()});
+    let answered = edited(cold.clone(), clusters, "rook-ceph", |it| it["status"]["ceph"] = status.clone());
+    assert_eq!([cold, answered].map(|it| is_fault(it, "NODE003")), [true, false]);
+}
+
+#[test]
+fn node_plugin_that_has_just_restarted_is_about_to_register() {
+    let (nodes, booted) =
+        ("cluster-scoped-resources/storage.k8s.io/csinodes.yaml", capture("node-plugin-restarts-after-a-boot"));
+    assert!(!is_fault(edited(booted, nodes, "node1", |it| it["spec"]["drivers"] = json!([])), "CSI006"));
 }

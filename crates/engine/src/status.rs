@@ -204,10 +204,14 @@ fn own(facts: &Facts<'_>, subject: &Subject, of_part: OfPart) -> Result<Status, 
                 facts.attachments()?.iter().find(|it| it.name == *name).map(|it| volumes::attachment(facts, it))
             }
             "VolumeSnapshot" => facts.object(ns, name)?.map(|it| Ok(volumes::snapshot(facts, it))),
-            "CSIDriver" => metadata::find(facts, subject)?.map(|it| match leader::election(facts, name)? {
-                Some(since) => Ok(Status::new(Phase::InProgress, say!("its new pod waits for the Lease"), Some(since))),
-                None => resources::plain(facts, subject, it.meta),
-            }),
+            "CSIDriver" => {
+                metadata::find(facts, subject)?.map(|it| match leader::election(facts, name, &leader::leases(name))? {
+                    Some(since) => {
+                        Ok(Status::new(Phase::InProgress, say!("its new pod waits for the Lease"), Some(since)))
+                    }
+                    None => resources::plain(facts, subject, it.meta),
+                })
+            }
             "ObjectBucketClaim" => metadata::find(facts, subject)?.map(|it| buckets::obc(facts, it)),
             _ if subject.is_resource() => {
                 metadata::find(facts, subject)?.map(|it| resources::resource(facts, *kind, it, of_part))

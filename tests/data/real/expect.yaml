@@ -244,3 +244,11 @@ osd-pod-cannot-reach-mons: {truth: 'A firewall rule in the pod of osd.1 drops po
 mon-pod-cannot-reach-peers: {truth: 'A firewall rule in the pod of mon.b rejects its connections to the other mons.', roots: [NET027], confidence: high, says: [pod of mon.b]}
 snapshots-removed: {truth: 'The image of the snapshot block-a is in the trash. block-b and files-a were removed in Ceph.', roots: [CSI030, CSI030, CSI030], confidence: high, says: [default/block-a, trash]}
 attach-fails-after-node-authorizer-race: {truth: 'After a drain the kubelet was once denied the PVC of a new pod. The attachment then fails, as the CephFS controller does not answer. No role is missing.', roots: [CSI011], never: [lacks a permission, apply the roles, Restore the roles]}
+pool-size-refused: {truth: The new CephBlockPool single has size 1 and requireSafeReplicaSize., roots: [OPR004], confidence: medium, says: [requireSafeReplicaSize]}
+subvolume-removed-snapshots-retained: {truth: The subvolume of the PVC new was removed with --retain-snapshots., roots: [CSI029], confidence: high, says: [default/new], remedy: VolumeSnapshots}
+node-cannot-reach-mds: {truth: 'A firewall rule of node3 drops its connections to the only MDS, and a pod there cannot mount.', roots: [NET027], confidence: medium, says: [from node3]}
+drain-evicts-the-only-mds: {truth: 'A drain of node1 has just moved the only MDS, which is taking its rank again. One inspection timed out.', roots: [], degraded: true}
+drain-waits-for-its-budgets: {truth: 'The drain of node2 began 18 seconds ago, and waits for the daemons of the node before it.', roots: [], degraded: true}
+attacher-waits-for-its-lease: {truth: 'After a drain the new CephFS controller waits for the Lease of the old one, and so a pod for its attachment. Both went on by themselves.', roots: [], degraded: true}
+external-osd-ports-blocked: {truth: 'The host of an external Ceph drops the ports of its OSDs, and the PVC new is Pending.', roots: [NET027], confidence: high, says: [cannot connect to osd]}
+node-plugin-restarts-after-a-boot: {truth: 'node1 booted eleven seconds ago, and its pods are starting.', roots: [], degraded: true}

@@ -35,6 +35,8 @@ pub(crate) struct Origin<'s> {
     pub seen: &'s Seen,
     /// `None` for a daemon that stands for its node.
     pub requester: Option<Requester<'s>>,
+    /// No request of its own waits: it is only compared with one that does.
+    pub is_peer: bool,
 }
 
 impl<'s> Origin<'s> {
@@ -163,8 +165,10 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
         facts.probe(access.pod, &access.container.name, Vec::from_iter(connect), measure)
     })?;
     let origins = results.seen.into_iter();
-    let origins =
-        origins.map(|((access, requester), seen)| Origin { node: &access.pod.spec.node_name, access, seen, requester });
+    let origins = origins.map(|((access, requester), seen)| {
+        let is_peer = peers.iter().any(|it| it.pod.name == access.pod.metadata.name);
+        Origin { node: &access.pod.spec.node_name, access, seen, requester, is_peer }
+    });
     let mut origins = Vec::from_iter(origins);
     // Only a neighbour tells a fault of its pod from one of its node.
     let beside = origins.iter().filter(|it| !it.is_client() && !waits(&it.access.pod.metadata.name));

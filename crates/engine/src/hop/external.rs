@@ -46,6 +46,7 @@ pub(crate) fn connect<'s>(facts: &Facts<'s>, from: &[Requester<'s>]) -> Result<T
         access,
         seen,
         requester: Some(requester.clone()),
+        is_peer: false,
     });
     Ok(Tried { origins: origins.collect(), daemons, unread: [results.blind, pods.blind].concat() })
 }

@@ -38,6 +38,8 @@ pub(crate) struct Fault<'p, 's> {
     pub node: &'s str,
     /// The other node, if only the path between the two fails.
     pub peer: Option<&'s str>,
+    /// The other end, if only a third node shows that it is open to others. It may still filter by source.
+    pub target: Option<&'s str>,
     /// The requester, if a daemon gets through where it does not.
     pub pod: Option<&'p Origin<'s>>,
     /// That daemon is on the same node.
@@ -54,7 +56,9 @@ fn failures<'p, 's>(Probed { origins, endpoints, .. }: &'p Probed<'s>) -> Vec<Fa
         let needs_it = |from: &&Origin<'_>| {
             to.is_open_to(from.access.pod) && (to.is_of("mon") || !from.is_mon() || is_first(from))
         };
-        let all = Vec::from_iter(origins.iter().filter(needs_it).filter_map(|from| failure(origins, from, to)));
+        let mut all = Vec::from_iter(origins.iter().filter(needs_it).filter_map(|from| failure(origins, from, to)));
+        let blocks_request = all.iter().any(|it| it.from.is_client() && !it.from.is_peer);
+        all.retain(|it| blocks_request || !it.from.is_peer);
         if to.peers == Peers::Clients && !all.iter().any(|it| it.from.is_client()) { Vec::new() } else { all }
     };
     let mut failures = Vec::from_iter(endpoints.iter().flat_map(to_one));
@@ -107,6 +111,7 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         faults.extend((!own.is_empty()).then_some(Fault {
             node: pod.node,
             peer: None,
+            target: None,
             pod: Some(pod),
             has_neighbour: has_neighbour(pod),
             failures: own,
@@ -139,13 +144,14 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         let mut alike = failures.iter().filter(|it| it.mechanism == mechanism);
         let is_of_source =
             peer.is_some() && alike.all(|it| it.from.node == first.from.node && works_from_third_node(probed, it));
+        let target = is_of_source.then_some(first.to.node);
         let (node, peer) = if is_of_source { (first.from.node, None) } else { (node, peer) };
         let is_explained = |it: &Failure<'_, '_>| {
             it.from.node == node || (it.to.node == node && mechanism != Mechanism::NoServiceRouting)
         };
         let (explained, rest) = failures.into_iter().partition(is_explained);
         failures = rest;
-        faults.push(Fault { node, peer, pod: None, has_neighbour: false, failures: explained });
+        faults.push(Fault { node, peer, target, pod: None, has_neighbour: false, failures: explained });
     }
     faults
 }

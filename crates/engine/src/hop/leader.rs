@@ -17,7 +17,7 @@ pub(crate) fn leases(driver: &str) -> [String; 2] {
 }
 
 /// When the last leader stopped, if a new pod is about to follow it or has just done so.
-pub(crate) fn election(facts: &Facts<'_>, driver: &str) -> Result<Option<Timestamp>, Gap> {
+pub(crate) fn election(facts: &Facts<'_>, driver: &str, leases: &[String]) -> Result<Option<Timestamp>, Gap> {
     let Some((plugins, rows)) = optional(both(plugins(facts), facts.csi_pods()))? else { return Ok(None) };
     let Some(controller) = plugins.iter().find(|it| it.is_controller() && it.driver() == driver) else {
         return Ok(None);
@@ -27,12 +27,14 @@ pub(crate) fn election(facts: &Facts<'_>, driver: &str) -> Result<Option<Timesta
     if !has_new_pod(time::RECOVERY) {
         return Ok(None);
     }
-    let read = facts.each(leases(driver), |facts, name| facts.object::<Lease>(&controller.metadata.namespace, name))?;
+    let read = facts.each(leases, |facts, name| facts.object::<Lease>(&controller.metadata.namespace, name))?;
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).find_map(|Lease { spec, .. }| {
         let duration = SignedDuration::from_secs(spec.lease_duration_seconds.into());
         // A candidate may see the last renewal late, and tries with a jitter of over two retry periods.
         match time::older(facts, spec.renew_time, RETRY) {
-            true => spec.renew_time.filter(|_| has_new_pod(duration * 2 + RETRY)),
+            true => spec
+                .renew_time
+                .filter(|it| time::is_within(facts, Some(*it), time::STAGE) && has_new_pod(duration * 2 + RETRY)),
             false => {
                 spec.acquire_time.filter(|it| time::is_within(facts, Some(*it), RETRY))?.checked_sub(duration).ok()
             }

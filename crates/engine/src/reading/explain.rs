@@ -108,9 +108,9 @@ impl Candidate {
         let Some((cause, remedy)) = self.describe(facts, finding) else {
             if matches!(self.cause, Cause::Refuted) {
                 finding.summary.cause = Unstated;
-                finding.remedy = Remedy::advice(say!(
+                finding.remedy = Remedy::guided(say!(
                     "its connections to the mons and OSDs work now. If the retries still time out, read the log of the CSI plugin and, for a mount, the kernel log of the node"
-                ));
+                )).steps(finding.remedy.steps.clone());
             }
             if matches!(self.cause, Cause::Check { cites_fact: true, .. })
                 && self.confidence() == Confidence::Medium

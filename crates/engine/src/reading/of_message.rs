@@ -215,8 +215,9 @@ fn of_fact(
     let is_unconfirmed = !is_read
         && walks.of(&observation.evidence)?.is_some_and(|it| it.is_clear())
         && !quotes_current_value(facts, finding, &observation.evidence, &meaning)?;
-    // An answer says why the request was refused. A timeout says nothing, once every hop has passed.
-    let is_guess = is_generic || (is_unconfirmed && csi_errors::Cause::of(observation.text()).is_timeout());
+    // An answer says why the request was refused. Once every hop has passed, a timeout says nothing, unless it has a lasting cause.
+    let is_guess =
+        is_generic || (is_unconfirmed && !message.lasts && csi_errors::Cause::of(observation.text()).is_timeout());
     let proof = (!is_guess).then_some(if is_read { Proof::Read } else { Proof::Message });
     let (lasts, versions) = (meaning.weight().1 || is_denied, is_version_unknown.then(|| message.releases.describe()));
     let cause = Cause::Message { meaning, versions, is_unconfirmed };

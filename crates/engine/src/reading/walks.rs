@@ -38,9 +38,11 @@ impl<'f, 's> Walks<'f, 's> {
         Ok(routes.iter().find(is_own).map(|(_, route)| route))
     }
 
-    /// Whether the check has read a timeout as unreachable daemons, although they all answer the requester.
+    /// Whether the check has read a timeout as daemons that do not answer, although they all answer the requester.
     pub fn refute_check(&self, finding: &Finding) -> Result<bool, Gap> {
-        let is_cited = finding.cited().is_some_and(|it| Some(it.id.as_str()) == Cause::Unreachable.fact());
+        let is_cited = finding
+            .cited()
+            .is_some_and(|it| [Cause::Unreachable, Cause::Hangs].map(Cause::fact).contains(&Some(&it.id)));
         let error = finding.evidence.first().filter(|_| is_cited && finding.remedy.basis != Basis::Tested);
         Ok(error.map(|it| self.of(it)).transpose()?.flatten().is_some_and(Route::is_clear))
     }

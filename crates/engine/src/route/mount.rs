@@ -63,11 +63,12 @@ fn of_volume(facts: &Facts<'_>, pv: &PersistentVolume, node: &str, are: Connecti
         })?
         .then_secret(facts, &secret.namespace, &secret.name)?;
     let id = csi.volume_attributes.get("clusterID").filter(|_| family != "nfs");
-    let route = match id.filter(|_| !facts.is_without_rook()) {
+    // Another one may be mapped to this cluster after a failover.
+    let is_own = id.map_or(Ok(None), |id| optional(is_own(facts, id)))? == Some(true);
+    let route = match id.filter(|_| is_own && !facts.is_without_rook()) {
         Some(id) => route.then_cluster_id(facts, id)?,
         None => route,
     };
-    let is_own = id.map_or(Ok(None), |id| optional(is_own(facts, id)))? == Some(true);
     let from = Vec::from_iter(from.filter(|_| is_own));
     let to: &[&str] = if family == "cephfs" { &["mon", "osd", "mds"] } else { &["mon", "osd"] };
     route.then_connects(facts, &from, to, are).map(Some)

@@ -28,7 +28,9 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, are: Connections<'_>
         true => Outcome::unfinished(facts, &Subject::object(kinds::CSI_DRIVER, "", &class.provisioner)),
         false => Ok(Outcome::Passed),
     })?;
-    let route = match optional(leader::election(facts, &class.provisioner))?.flatten() {
+    let route = match optional(leader::election(facts, &class.provisioner, &leader::leases(&class.provisioner)[..1]))?
+        .flatten()
+    {
         Some(_) => route.then(say!("holds the Lease"), || Ok(Outcome::InProgress))?,
         None => route,
     };

@@ -125,8 +125,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             moved.entry(directory).or_default().push((suspect, [how, waits]));
             continue;
         }
-        // Only its directory makes such a pod a suspect.
-        if suspect.row.is_some_and(|row| !row.is_well() || (row.is_new() && suspect.event.is_none())) {
+        // Only its directory makes such a pod a suspect. One that has just restarted is about to register.
+        let is_starting = |row: &PodRow| !row.is_well() || row.has_started_within(time::FIRST_RETRIES * 2);
+        if suspect.row.is_some_and(|row| is_starting(row) || (row.is_new() && suspect.event.is_none())) {
             continue;
         }
         let words = ["Lost connection", "PluginRegistered:false", "registration process failed", "Still connecting"];

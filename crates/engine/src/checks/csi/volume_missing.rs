@@ -74,7 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Some(Some(list)) if list.error.is_none() && !list.names.contains(volume.name) => {
                 missing.push(Missing { row, volume, is_in_trash: list.trash.contains(volume.name) });
             }
-            Some(Some(_)) => {}
+            Some(Some(list)) => is_complete &= !list.is_partial,
             // CSI016 reports a pool or filesystem that is gone.
             Some(None) | None => is_complete = false,
         }

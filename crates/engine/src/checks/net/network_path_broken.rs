@@ -127,13 +127,17 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     if first.to.network.is_some() && odd.as_ref().is_some_and(|odd| odd.here.mtu < odd.there.mtu) {
         remedy = remedy.steps(recreate_pods(facts, node)?);
     }
+    let remedy = remedy.steps(
+        fault.target.map(|it| Command::reads("iptables-save").on(it).note("whether a rule there drops this source")),
+    );
     // Path MTU discovery works: new connections adapt, and the value may be left from a fault that is over.
     let is_learned = first.mechanism == Mechanism::LargePacketsDropped && first.result.whole == Some(true);
     let severity =
         if is_learned || first.mechanism == Mechanism::MtuDiffers { Severity::Warning } else { Severity::Critical };
     let finding = Finding::new(severity, ObjectRef::node(node), summary, remedy);
     let finding = placed(facts, fault, endpoints, finding.evidence(odd.as_ref().map(|odd| odd.evidence(node, other))))?;
-    let is_guess = odd.is_none() && (is_learned || first.mechanism == Mechanism::Unreachable || fault.peer.is_some());
+    let is_guess = odd.is_none()
+        && (is_learned || first.mechanism == Mechanism::Unreachable || fault.peer.or(fault.target).is_some());
     Ok(Some(if is_guess { finding.inferred() } else { finding }))
 }
 

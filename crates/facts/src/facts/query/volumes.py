@@ -45,7 +45,7 @@ def images(pool: str) -> "dict[str, list[str]]":
     return {"names": names, "trash": trash}
 
 
-def snapshots(filesystem: str) -> "dict[str, int] | None":
+def snapshots(filesystem: str) -> "dict[str, int]":
     """The inode of each, by its UUID. Rank 0 has their table. Other names belong to applications, and stay in the pod."""
     import cephfs  # type: ignore[import-not-found]
     try:
@@ -53,8 +53,8 @@ def snapshots(filesystem: str) -> "dict[str, int] | None":
         clients.append(client)
         client.init()
         table = read(lambda *it: client.mds_command(filesystem + ":0", *it), "dump snaps", server="--server")
-    except (rados.Error, cephfs.Error):
-        return None
+    except cephfs.Error as error:
+        raise rados.Error(str(error)) from error
     return {it["name"][-36:]: it["ino"] for it in table["snaps"] if re.search("[0-9a-f-]{36}$", it["name"])}
 
 
@@ -69,19 +69,29 @@ def source(io: "Any", uuid: str) -> str:
         return str(dict(values).get("csi.source", b"").decode())
 
 
-def subvolumes(filesystem: str) -> "dict[str, list[str] | None]":
-    groups = [it["name"] for it in read(ceph.mgr_command, "fs subvolumegroup ls", vol_name=filesystem)]
-    names = {it["name"]: group for group in groups for it in read(ceph.mgr_command, "fs subvolume ls", vol_name=filesystem, group_name=group)}
-    inodes = snapshots(filesystem) if sys.argv[1] else None
+def with_snapshots(filesystem: str, groups: "dict[str, str]") -> "dict[str, object]":
+    """A subvolume that was removed with --retain-snapshots is still listed, but has no path."""
+    inodes = snapshots(filesystem)
     io = ceph.open_ioctx(metadata_pools[filesystem])
     io.set_namespace("csi")
+    untested = list({inode: uuid for uuid, inode in inodes.items()}.values())
     end = time.time() + RETAINED_SECONDS
-    # One that was removed with --retain-snapshots is still listed, but has no path.
-    for uuid in {inode: uuid for uuid, inode in (inodes or {}).items()}.values():
-        name = source(io, uuid) if time.time() < end else ""
-        if name in names and ceph.mgr_command(json.dumps({"prefix": "fs subvolume getpath", "vol_name": filesystem, "group_name": names[name], "sub_name": name}), b"")[0] == -errno.ENOENT:
-            del names[name]
-    return {"names": list(names), "snapshots": None if inodes is None else list(inodes)}
+    while untested and time.time() < end:
+        name = source(io, untested.pop())
+        if name in groups and ceph.mgr_command(json.dumps({"prefix": "fs subvolume getpath", "vol_name": filesystem, "group_name": groups[name], "sub_name": name}), b"")[0] == -errno.ENOENT:
+            del groups[name]
+    return {"names": list(groups), "snapshots": list(inodes), "is_partial": bool(untested)}
+
+
+def subvolumes(filesystem: str) -> object:
+    names = [it["name"] for it in read(ceph.mgr_command, "fs subvolumegroup ls", vol_name=filesystem)]
+    groups = {it["name"]: group for group in names for it in read(ceph.mgr_command, "fs subvolume ls", vol_name=filesystem, group_name=group)}
+    # The names count even if the MDS never answers.
+    filesystems[filesystem] = {"names": list(groups), "is_partial": bool(sys.argv[1])}
+    try:
+        return with_snapshots(filesystem, groups) if sys.argv[1] else filesystems[filesystem]
+    except (rados.Error, ImportError):
+        return filesystems[filesystem]
 
 
 def attempt(work: "Callable[[str], object]", lists: "dict[str, object]", name: str) -> None:

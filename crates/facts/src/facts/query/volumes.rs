@@ -28,6 +28,8 @@ pub struct VolumeList {
     pub trash: BTreeSet<String>,
     /// The UUIDs of the snapshots in a filesystem, if they were listed.
     pub snapshots: Option<BTreeSet<String>>,
+    /// A subvolume that was removed with its snapshots retained may be among the names.
+    pub is_partial: bool,
     pub error: Option<String>,
 }
 
@@ -46,7 +48,7 @@ impl<'s> Facts<'s> {
     pub fn snapshot_uuids(&self, filesystem: &str) -> Result<Option<&'s BTreeSet<String>>, Gap> {
         match optional(self.volume_lists())?.map(|it| it.filesystems.get(filesystem).and_then(Option::as_ref)) {
             Some(Some(VolumeList { snapshots: Some(listed), .. })) => Ok(Some(listed)),
-            Some(None | Some(VolumeList { error: Some(_), .. })) => Ok(None),
+            Some(None | Some(VolumeList { error: Some(_), .. } | VolumeList { is_partial: true, .. })) => Ok(None),
             _ => self.query(self.last_mon()?, "mon", SNAPSHOT_UUIDS, filesystem).map(Some),
         }
     }
