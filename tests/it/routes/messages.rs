@@ -1,6 +1,7 @@
 //! What the hops of a request let its message claim.
 
 use rookdoctor::check::{Confidence, Finding};
+use rookdoctor::facts::Source;
 use rookdoctor::facts::archive::Tree;
 use serde_json::json;
 
@@ -18,10 +19,16 @@ fn untested(tree: Tree) -> Tree {
 
 /// The finding about the Pending PVC, whose provisioner reports this error.
 fn with_error(tree: Tree, error: &str) -> Finding {
+    // A call that still runs is no error while the PVC has time.
+    let created = (support::bundle(tree.clone()).now() - jiff::SignedDuration::from_mins(4)).to_string();
+    let tree = edited(tree, &["/default/core/persistentvolumeclaims"], |pvcs| {
+        let new = pvcs["items"].as_array_mut().unwrap().iter_mut().find(|it| it["metadata"]["name"] == "new");
+        new.unwrap()["metadata"]["creationTimestamp"] = created.as_str().into();
+    });
     let message = format!("failed to provision volume with StorageClass \"files\": {error}");
     let event = json!({
         "about": "PersistentVolumeClaim/default/new", "reason": "ProvisioningFailed", "message": message,
-        "since": "18s", "last": "1s", "count": 3,
+        "since": "3m", "last": "1s", "count": 3,
     });
     let diagnosis = support::run(&support::bundle(after(tree, json!([{"event": event}]))));
     diagnosis.findings.into_iter().find(|it| it.check.code == "CSI010").unwrap().finding

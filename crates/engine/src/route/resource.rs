@@ -23,6 +23,10 @@ pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str, are: Con
             Ok(does.map_or(Outcome::Unknown, Outcome::of))
         })?
         .then_connects(facts, &from, Role::Operator.daemons(), are)?;
+    // It has no references, and the roles allow only its list.
+    if kind == kinds::CEPH_CLUSTER {
+        return Ok(route);
+    }
     let Some(object) = optional(facts.whole(kind, ns, name))?.flatten() else { return Ok(route) };
     // Not every reference can be looked up, so none is shown as passed.
     if let Some(wrong) = optional(references::all_wrong(facts, kind, object))?.into_iter().flatten().next() {

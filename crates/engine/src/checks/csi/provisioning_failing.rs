@@ -59,7 +59,7 @@ check! {
     /// Rook: Troubleshooting/ceph-csi-common-issues; ceph-csi internal/util/idlocker.go.
     "CSI010" "provisioning-failing" Csi,
     needs: [
-        Discovery, Claims, Volumes, StorageClasses, Operators, CsiDeployments, DaemonSets, Objects, Pools, FsDump, CephStatus, OsdDump,
+        Discovery, Claims, Volumes, StorageClasses, Operators, Objects, Pools, FsDump,
     ],
     breaks: Bound,
 }
