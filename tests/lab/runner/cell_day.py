@@ -151,7 +151,8 @@ def wait(seconds: float, obstacle: Callable[[], object], every: float = 3) -> ob
     return found
 
 
-def play(injection: Injection, doctor: Doctor, directory: pathlib.Path, by_helm: bool, loses_log: bool) -> Json:
+def play(injection: Injection, doctor: Doctor, directory: pathlib.Path, by_helm: bool, loses_log: bool,
+         captures: bool = False, fix_takes: int = FIX_TAKES) -> Json:
     cell, cluster, log = injection.cell, injection.cluster, injection.log
     began = time.strftime('%FT%TZ', time.gmtime())
     try:
@@ -174,18 +175,20 @@ def play(injection: Injection, doctor: Doctor, directory: pathlib.Path, by_helm:
         return {'skipped': 'it ended by itself'}
     (directory / 'broken.json').write_text(json.dumps(report, indent=1))
     row = {'named_after': seconds if is_named and seconds <= NAMED_WITHIN else None, 'roots': [it['summary'] for it in roots], 'healed': False}
-    if not is_named:
+    if captures or not is_named:
         doctor.capture(directory / 'broken.tar.gz', log)
     if not roots:
         return row
     admin, started = Admin(doctor.env, log, cell.choose), time.monotonic()
-    admin.follow([doctor.binary, 'fix', roots[0]['id'], '--timeout', f'{FIX_TAKES}s'])
+    admin.follow([doctor.binary, 'fix', roots[0]['id'], '--timeout', f'{fix_takes}s'])
     left = wait(10, injection.problem) if admin.has_acted else 'fix did not act'
     is_verified = 'fixed and verified' in admin.screen
     row.update(left=left, verified=is_verified, confirmations=admin.confirmations, questions=admin.questions,
                fix_took=round(time.monotonic() - started), healed=not left and is_verified and admin.confirmations <= 1 and admin.questions <= 1)
     if not row['healed']:
         doctor.capture(directory / 'unhealed.tar.gz', log)
+    elif captures:
+        doctor.capture(directory / 'healed.tar.gz', log)
     return row
 
 

@@ -109,6 +109,7 @@ COMPONENTS = (
     of_workload('kube-ovn-cni', 'daemonset/kube-ovn-cni', 'app=kube-ovn-cni', 'cni-server', ns='kube-system', scales=False),
     of_workload('ovs-ovn', 'daemonset/ovs-ovn', 'app=ovs', 'openvswitch', ns='kube-system', scales=False),
     of_workload('kube-ovn-controller', 'deployment/kube-ovn-controller', 'app=kube-ovn-controller', 'kube-ovn-controller', ns='kube-system'),
+    of_workload('whereabouts', 'daemonset/whereabouts', 'app=whereabouts', 'whereabouts', ns='kube-system', account='whereabouts', scales=False),
 )
 
 
@@ -206,6 +207,22 @@ def of_others() -> Iterator[Cell]:
     yield Cell('csi-controller/permission', 'ctrlplugin-cr', 'create', binding, deletes=binding, creates=(pvc('block'),), works=BOUND)
 
 
+def of_network_permissions() -> Iterator[Cell]:
+    """They show when a pod needs its networks, so an OSD is restarted."""
+    restart = 'delete pod --wait=false --field-selector spec.nodeName=node2'
+    bindings = {'multus': 'multus', 'whereabouts': 'whereabouts', 'kube-ovn-cni': 'kube-ovn-cni', 'kube-ovn-controller': 'ovn'}
+    for name, binding in bindings.items():
+        # kube-ovn-cni works from its cache until it restarts.
+        own = (f'{restart} -l app={name}',) if name == 'kube-ovn-cni' else ()
+        target = f'clusterrolebinding/{binding}'
+        yield Cell(f'{name}/permission', rf'(?i)(?=.*(role|binding))(?=.*\b{binding}\b)', 'create', target, 'kube-system',
+                   deletes=target, after=(*own, f'{restart} -n {NS} -l app=rook-ceph-osd'))
+
+
+def of_network() -> list[Cell]:
+    return [*(cell for it in COMPONENTS if it.ns == 'kube-system' for cell in of_component(it, {})), *of_network_permissions()]
+
+
 BOUND = ('pvc/cell', '{.status.phase}', 'Bound')
 HAS_BUCKET = ('obc/cell', '{.status.phase}', 'Bound')
 
@@ -244,4 +261,5 @@ def of_references(classes: dict[str, Json]) -> Iterator[Cell]:
 
 
 def every(classes: dict[str, Json], node_of_daemon: dict[str, str]) -> list[Cell]:
-    return [*(cell for it in COMPONENTS for cell in of_component(it, node_of_daemon)), *of_others(), *of_references(classes)]
+    return [*(cell for it in COMPONENTS for cell in of_component(it, node_of_daemon)), *of_others(), *of_references(classes),
+            *of_network_permissions()]
