@@ -9,15 +9,17 @@ use super::faults::{connects, is_lost};
 use super::requester::Requester;
 use crate::cluster::mon::ENDPOINTS;
 use crate::facts::inspect::network::Way;
-use crate::facts::{Facts, Gap, Unknown, both, optional};
+use crate::facts::{Facts, Gap, Select, Unknown, both, optional};
 use crate::objects::ceph::Addresses;
-use crate::objects::kube::ConfigMap;
+use crate::objects::kube::{ConfigMap, StorageClass};
 
 /// A daemon that Ceph reports as up, at one of its addresses.
 pub(crate) struct Daemon {
     pub kind: &'static str,
     pub id: String,
     pub address: SocketAddr,
+    /// No other daemon of its kind can stand in for it.
+    is_required: bool,
 }
 
 pub(crate) struct Tried<'s> {
@@ -63,16 +65,21 @@ fn daemons(facts: &Facts<'_>) -> Result<Vec<Daemon>, Gap> {
     let mons = quorum.monmap.mons.iter().filter(|it| quorum.quorum.contains(&it.rank)).flat_map(|mon| {
         let all = mon.public_addrs.addrvec.iter().filter_map(|it| it.addr.parse::<SocketAddr>().ok());
         let used = all.filter(|it| listed.contains(it) || Some(*it) == preferred(&mon.public_addrs));
-        used.map(|address| Daemon { kind: "mon", id: mon.name.clone(), address })
+        used.map(|address| Daemon { kind: "mon", id: mon.name.clone(), address, is_required: false })
     });
     let osds = dump.into_iter().flat_map(|it| &it.osds).filter(|it| it.up == 1).rev();
     let osds = BTreeMap::from_iter(osds.filter_map(|osd| {
         let address = preferred(&osd.public_addrs)?;
-        Some((address.ip(), Daemon { kind: "osd", id: osd.osd.to_string(), address }))
+        Some((address.ip(), Daemon { kind: "osd", id: osd.osd.to_string(), address, is_required: true }))
     }));
-    let mds = filesystems.into_iter().flat_map(|it| &it.filesystems).flat_map(|it| it.mdsmap.info.values());
-    let mds = mds.filter(|it| it.state == "up:active");
-    let mds = mds.filter_map(|it| Some(Daemon { kind: "mds", id: it.name.clone(), address: preferred(&it.addrs)? }));
+    let classes = optional(facts.list::<StorageClass>(None, Select::all()))?.unwrap_or_default();
+    let mds = filesystems.into_iter().flat_map(|it| &it.filesystems).flat_map(|it| {
+        let is_required = classes.iter().any(|class| class.parameters.get("fsName") == Some(&it.mdsmap.fs_name));
+        let active = it.mdsmap.info.values().filter(|it| it.state == "up:active");
+        active.filter_map(move |it| {
+            Some(Daemon { kind: "mds", id: it.name.clone(), address: preferred(&it.addrs)?, is_required })
+        })
+    });
     Ok(mons.chain(osds.into_values().take(OSD_NODES)).chain(mds).collect())
 }
 
@@ -105,7 +112,7 @@ impl<'s> Tried<'s> {
         (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
     }
 
-    /// Any mon will do for a client, and it needs only the MDS of its own filesystem. A daemon that refuses alone may have just stopped.
+    /// Any mon will do for a client, and it needs only the MDS of a filesystem that a StorageClass names. A daemon that refuses alone may have just stopped.
     fn failed<'t>(&'t self, from: &'t Origin<'s>, kind: &str) -> Vec<Failure<'t, 's>> {
         let daemons = self.daemons.iter().filter(|it| it.kind == kind);
         let all = Vec::from_iter(daemons.filter_map(|to| Some((to, from.result(to.address)?))));
@@ -113,7 +120,7 @@ impl<'s> Tried<'s> {
             let alike = all.iter().filter(|(other, _)| kind != "mon" || other.address.port() == to.address.port());
             let (have_all_failed, is_refused) =
                 (alike.clone().all(|it| !works(it.1)), !connects(result) && !is_lost(result));
-            if is_refused { have_all_failed && alike.count() > 1 } else { have_all_failed || kind == "osd" }
+            if is_refused { have_all_failed && alike.count() > 1 } else { have_all_failed || to.is_required }
         };
         let failed = all.iter().copied().filter(|(to, result)| !works(result) && counts(to, result));
         failed.map(|(to, result)| Failure { from, to, result }).collect()

@@ -18,8 +18,10 @@ if TYPE_CHECKING:
     from typing import Any
 
 SECONDS = 4
-# For the subvolumes that have snapshots, at some milliseconds each.
+# For the paths of subvolumes, at some milliseconds each.
 RETAINED_SECONDS = 0.5
+# To test so many paths is quicker than to ask an MDS which have snapshots.
+FEW = 32
 deadline = time.time() + SECONDS
 ceph = rados.Rados(name="client.admin", conf={"keyring": "/etc/ceph/keyring-store/keyring", "mon_host": os.environ["ROOK_CEPH_MON_HOST"], "client_mount_timeout": str(SECONDS)})
 ceph.connect()
@@ -45,53 +47,63 @@ def images(pool: str) -> "dict[str, list[str]]":
     return {"names": names, "trash": trash}
 
 
-def snapshots(filesystem: str) -> "dict[str, int]":
-    """The inode of each, by its UUID. Rank 0 has their table. Other names belong to applications, and stay in the pod."""
+def snapshots(filesystem: str) -> "list[Any]":
+    """Rank 0 has their table."""
     import cephfs  # type: ignore[import-not-found]
     try:
         client = cephfs.LibCephFS(rados_inst=ceph)
         clients.append(client)
         client.init()
-        table = read(lambda *it: client.mds_command(filesystem + ":0", *it), "dump snaps", server="--server")
+        return list(read(lambda *it: client.mds_command(filesystem + ":0", *it), "dump snaps", server="--server")["snaps"])
     except cephfs.Error as error:
         raise rados.Error(str(error)) from error
-    return {it["name"][-36:]: it["ino"] for it in table["snaps"] if re.search("[0-9a-f-]{36}$", it["name"])}
 
 
-def source(io: "Any", uuid: str) -> str:
-    """The subvolume of a snapshot, from the journal of ceph-csi."""
+def source(io: "Any", snapshot: str) -> str:
+    """The subvolume of a snapshot, if the journal of ceph-csi has it."""
     with rados.ReadOpCtx() as op:
         values, _ = io.get_omap_vals_by_keys(op, ("csi.source",))
         try:
-            io.operate_read_op(op, "csi.snap." + uuid)
+            io.operate_read_op(op, "csi.snap." + snapshot[-36:])
         except rados.ObjectNotFound:
             return ""
         return str(dict(values).get("csi.source", b"").decode())
 
 
-def with_snapshots(filesystem: str, groups: "dict[str, str]") -> "dict[str, object]":
-    """A subvolume that was removed with --retain-snapshots is still listed, but has no path."""
-    inodes = snapshots(filesystem)
+def with_snapshots(filesystem: str, names: "set[str]", table: "list[Any]") -> "set[str]":
+    """All of the names, unless each snapshot is known to be of one of them."""
     io = ceph.open_ioctx(metadata_pools[filesystem])
     io.set_namespace("csi")
-    untested = list({inode: uuid for uuid, inode in inodes.items()}.values())
     end = time.time() + RETAINED_SECONDS
-    while untested and time.time() < end:
-        name = source(io, untested.pop())
-        if name in groups and ceph.mgr_command(json.dumps({"prefix": "fs subvolume getpath", "vol_name": filesystem, "group_name": groups[name], "sub_name": name}), b"")[0] == -errno.ENOENT:
-            del groups[name]
-    return {"names": list(groups), "snapshots": list(inodes), "is_partial": bool(untested)}
+    sources = {source(io, it) if time.time() < end else "" for it in {it["ino"]: it["name"] for it in table}.values()}
+    return sources if sources <= names else names
 
 
 def subvolumes(filesystem: str) -> object:
+    """One that was removed with --retain-snapshots is still listed, but has no path."""
     names = [it["name"] for it in read(ceph.mgr_command, "fs subvolumegroup ls", vol_name=filesystem)]
     groups = {it["name"]: group for group in names for it in read(ceph.mgr_command, "fs subvolume ls", vol_name=filesystem, group_name=group)}
     # The names count even if the MDS never answers.
-    filesystems[filesystem] = {"names": list(groups), "is_partial": bool(sys.argv[1])}
-    try:
-        return with_snapshots(filesystem, groups) if sys.argv[1] else filesystems[filesystem]
-    except (rados.Error, ImportError):
-        return filesystems[filesystem]
+    filesystems[filesystem] = {"names": list(groups), "is_partial": True}
+    untested, uuids = set(groups), None
+    if sys.argv[1] or len(groups) > FEW:
+        try:
+            table = snapshots(filesystem)
+            # Other names belong to applications, and stay in the pod.
+            uuids = [it["name"][-36:] for it in table if re.search("[0-9a-f-]{36}$", it["name"])]
+            untested = with_snapshots(filesystem, untested, table)
+        except (rados.Error, ImportError):
+            pass
+    end = time.time() + RETAINED_SECONDS
+    for name in list(untested):
+        if time.time() < end:
+            code = ceph.mgr_command(json.dumps({"prefix": "fs subvolume getpath", "vol_name": filesystem, "group_name": groups[name], "sub_name": name}), b"")[0]
+            if code == -errno.ENOENT:
+                del groups[name]
+            # EAGAIN is a clone that is still being copied.
+            if code in (0, -errno.ENOENT, -errno.EAGAIN):
+                untested.remove(name)
+    return {"names": list(groups), "snapshots": uuids, "is_partial": bool(untested)}
 
 
 def attempt(work: "Callable[[str], object]", lists: "dict[str, object]", name: str) -> None:

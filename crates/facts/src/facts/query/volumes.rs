@@ -34,7 +34,7 @@ pub struct VolumeList {
 }
 
 impl<'s> Facts<'s> {
-    /// From the last mon, which leaves the first to the other queries. An MDS is asked only if there are VolumeSnapshots.
+    /// From the last mon, which leaves the first to the other queries.
     pub fn volume_lists(&self) -> Result<&'s VolumeLists, Gap> {
         let aside = self.fresh();
         let snapshots = match optional(aside.installed(kinds::VOLUME_SNAPSHOT))? {
