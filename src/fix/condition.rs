@@ -98,6 +98,11 @@ pub enum Condition {
     NotDeleted,
     /// These PVCs are Bound, and these pods are Ready.
     ConsumersWork { consumers: Vec<Consumer> },
+    /// As `OkToStop`, but PGs that are inactive already do not count.
+    StopsNoActivePg { osds: Vec<i64> },
+    /// The template of this DaemonSet no longer takes this port of the hosts.
+    #[serde(rename_all = "camelCase")]
+    HasLeftPort { ns: String, daemon_set: String, port: u16 },
 }
 
 /// Whether a condition holds.
@@ -124,6 +129,8 @@ impl Condition {
             Self::Quorum { without } => ceph::quorum(facts, without),
             Self::MonIn { mon } => ceph::mon_in(facts, mon),
             Self::OkToStop { osds } => ceph::ok_to_stop(facts, osds),
+            Self::StopsNoActivePg { osds } => ceph::stops_no_active_pg(facts, osds),
+            Self::HasLeftPort { ns, daemon_set, port } => csi::has_left_port(facts, ns, daemon_set, *port),
             Self::OsdsUp { osds } => ceph::osds_up(facts, osds),
             Self::ConsumersWork { consumers } => consumers::work(facts, consumers),
             Self::PgsClean => ceph::pgs_clean(facts),
@@ -191,6 +198,9 @@ impl Condition {
                 json("quorum_status", &format!("grep -q {}", quoted(&format!(r#""quorum_names":\[[^]]*"{mon}""#))))
             }
             Self::OkToStop { osds } => ceph(&format!("osd ok-to-stop {}", ids(osds))),
+            Self::HasLeftPort { ns, daemon_set, port } => format!(
+                "kubectl -n {ns} get daemonset {daemon_set} -o jsonpath='{{.spec.template.spec.containers[*].args}}' | grep -vqw {port}"
+            ),
             Self::OsdsUp { osds } if osds.is_empty() => json("osd dump", r#"grep -vq '"up":0'"#),
             Self::OsdsUp { osds } => {
                 // One OSD a line, then its own.
@@ -266,6 +276,7 @@ impl Condition {
             | Self::Leaked { .. }
             | Self::ConsumersWork { .. }
             | Self::OvnLeads
+            | Self::StopsNoActivePg { .. }
             | Self::BootSettled { .. }
             | Self::PortFree { .. }
             | Self::MemoryRoom { .. }
@@ -318,6 +329,10 @@ impl Condition {
             }
             Self::MonIn { mon } => say!("mon.{} is in quorum", mon),
             Self::OkToStop { osds } => say!("Ceph reports that {} is OK to stop", ids(osds)),
+            Self::StopsNoActivePg { osds } => say!("Ceph reports that no active PG stops with {}", ids(osds)),
+            Self::HasLeftPort { ns, daemon_set, port } => {
+                say!("DaemonSet {}/{} no longer uses port {}", ns, daemon_set, port)
+            }
             Self::OsdsUp { osds } if osds.is_empty() => say!("all OSDs are up"),
             Self::OsdsUp { osds } => say!("{} up", ids(osds)),
             Self::PgsClean => say!("all PGs are active and clean"),

@@ -14,6 +14,7 @@ pub mod heal;
 mod interrupted;
 mod lifecycle;
 pub mod net;
+mod network;
 pub mod opr;
 mod ovn;
 mod picked;

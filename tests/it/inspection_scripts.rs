@@ -191,6 +191,7 @@ fn timeout_leaves_no_process() {
         ("blkid", Inspection::Disks.command()),
         ("stat", Inspection::Space("/".into()).command()),
         ("cat", Inspection::Cni { configuration: "bin".into(), binaries: ".".into() }.command()),
+        ("python3", Inspection::Links.command()),
         ("ls", Inspection::Listeners.command()),
         ("cat", Inspection::Clients.command()),
         ("date", Inspection::Clock.command()),

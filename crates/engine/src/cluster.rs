@@ -7,7 +7,7 @@ pub(crate) mod error_lines;
 pub mod kube;
 pub(crate) mod log_levels;
 pub mod mon;
-pub(crate) mod names;
+pub mod names;
 pub mod net;
 pub mod node;
 pub mod osd;

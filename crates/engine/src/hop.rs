@@ -1,5 +1,6 @@
 //! The hops of a request: which follow a subject, and their tests, each made from the pod that makes the request.
 
+pub(crate) mod attachment;
 pub(crate) mod caps;
 pub(crate) mod cluster_id;
 pub(crate) mod connect;
@@ -7,9 +8,12 @@ mod endpoints;
 pub(crate) mod external;
 pub(crate) mod faults;
 pub(crate) mod gateway;
+pub(crate) mod host;
 pub(crate) mod leader;
 pub(crate) mod next;
 mod path;
+pub(crate) mod port;
+pub mod records;
 pub(crate) mod requester;
 pub(crate) mod secret;
 mod set_by;

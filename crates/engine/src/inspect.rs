@@ -85,6 +85,6 @@ fn records(inspection: &Inspection, data_directory: &str, output: &NodeOutput) -
         )),
         Inspection::Kernel => output.has_kernel_log.then(|| output.kernel.iter().rev().map(|it| json!(it)).collect())?,
         Inspection::Clock => vec![json!({"secondsAheadOfApiServer": output.clock_offset()?})],
-        Inspection::Network { .. } => return None,
+        Inspection::Network { .. } | Inspection::Attached(_) => return None,
     })
 }

@@ -8,6 +8,7 @@ mod mount;
 pub(crate) mod osd;
 mod pvc;
 mod resource;
+mod sandbox;
 
 use crate::check::Text;
 use crate::facts::tables::PodRow;
@@ -174,7 +175,7 @@ impl Route {
     }
 }
 
-/// Of a mon or an OSD; of a node's disk that has not become an OSD; or of a PVC, a pod, an OBC or one of Rook's resources that waits for Ceph.
+/// Of a mon or an OSD; of a node's disk that has not become an OSD; or of a PVC, a pod, an OBC or one of Rook's resources that waits for Ceph or its network.
 pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections<'_>) -> Result<Option<Route>, Gap> {
     let facts = &facts.fresh();
     let has_daemons = facts.cluster().is_ok_and(|it| !it.external && !it.without_rook);
@@ -188,7 +189,10 @@ pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections<'_>) ->
             request(facts, subject, || pvc::walk(facts, ns, name, connections))
         }
         Subject::Object { ns, name, .. } if subject.is(kinds::POD) => {
-            request(facts, subject, || mount::walk(facts, ns, name, None, connections))
+            request(facts, subject, || match sandbox::walk(facts, ns, name)? {
+                None => mount::walk(facts, ns, name, None, connections),
+                route => Ok(route),
+            })
         }
         Subject::Object { kind, ns, name } if is_walked(subject) && *kind != kinds::NODE => {
             request(facts, subject, || resource::walk(facts, *kind, ns, name, connections).map(Some))

@@ -39,6 +39,7 @@ pub(crate) use self::parse::parse;
 pub use self::precondition::{Precondition, Scope};
 pub use self::render::CephShell;
 use self::render::line;
+pub use self::role::NETWORK_ROLES;
 pub use self::role::{Role, of as role};
 pub use self::upgrade::Upgrade;
 use crate::quoting::placeholder;

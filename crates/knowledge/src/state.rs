@@ -77,14 +77,15 @@ states! {
     NodeRoom: Node, "a node with memory, disk and processes to spare", [];
     Schedulable: Node, "a schedulable node", [];
     // The network of pods, layer by layer.
-    OvnCentral: Cluster, "the OVN databases", [NodeRoom, NodeUp, Booted];
+    NetworkRights: Cluster, "the permissions of Multus, whereabouts and Kube-OVN", [];
+    OvnCentral: Cluster, "the OVN databases", [NetworkRights, NodeRoom, NodeUp, Booted];
     Ovs: Node, "Open vSwitch on its node", [OvnCentral, NodeUp, Booted];
     Chassis: Node, "its node in the OVN databases", [Ovs, NodeUp, Booted];
     Subnets: Near, "Subnets that do not conflict", [];
-    KubeOvnCni: Near, "kube-ovn-cni on its node", [Subnets, Chassis, NodeUp, Booted];
+    KubeOvnCni: Near, "kube-ovn-cni on its node", [NetworkRights, Subnets, Chassis, NodeUp, Booted];
     PodNetwork: Node, "the pod network on its node", [KubeOvnCni, NodeUp, Booted];
     NodeReady: Node, "a node that is Ready", [PodNetwork, NodeUp];
-    KubeOvnController: Cluster, "kube-ovn-controller", [OvnCentral, NodeUp, Booted];
+    KubeOvnController: Cluster, "kube-ovn-controller", [NetworkRights, OvnCentral, NodeUp, Booted];
     ProviderNetwork: Node, "the provider network on its node", [KubeOvnCni];
     Returned: Near, "addresses released by deleted pods", [];
     Addresses: Near, "a free address", [Returned];
@@ -92,10 +93,11 @@ states! {
     CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, NodeUp, Booted];
     Image: Thing, "an image that can be pulled", [];
     PodLives: Thing, "a container that keeps running", [];
-    MultusInstalled: Node, "Multus installed on its node", [NodeUp, Booted, Ovs];
+    MultusInstalled: Node, "Multus installed on its node", [NodeUp, Booted, Ovs, Chassis];
     Multus: Near, "Multus on its node", [MultusInstalled, PodNetwork, KubeOvnCni, Clock, MonClock, Image, PodLives];
     Sandbox: Near, "a network for new pods", [
-        Subnets, CniPlugins, Multus, Attachment, Addresses, ProviderNetwork, KubeOvnController, PodNetwork,
+        Subnets, CniPlugins, Multus, Attachment, Addresses, ProviderNetwork, KubeOvnController, PodNetwork, OvnCentral,
+        NetworkRights,
     ];
     // Requirements for a running, reachable pod.
     Made: Thing, "a pod that is allowed to be created", [Admission];

@@ -92,6 +92,10 @@ pub(super) fn ok_to_stop(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
     }))
 }
 
+pub(super) fn stops_no_active_pg(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
+    if facts.ok_to_stop(osds)?.only_inactive().is_some() { Ok(Held::Yes) } else { ok_to_stop(facts, osds) }
+}
+
 pub(super) fn osds_up(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
     let dump = facts.osd_dump()?;
     let all: Vec<i64> = dump.osds.iter().map(|osd| osd.osd).collect();

@@ -4,7 +4,7 @@ use super::Held;
 use crate::checks::csi::host_port_conflict::ports::{host_ports, takers};
 use crate::cluster::csi::config::entries as entries_of;
 use crate::facts::{Facts, Gap};
-use crate::objects::kube::{ConfigMap, Deployment};
+use crate::objects::kube::{ConfigMap, DaemonSet, Deployment};
 use crate::say;
 
 /// A port is taken if any pod template requests it, wherever its pods run now: they may move to any node.
@@ -21,7 +21,7 @@ pub(super) fn listens_on(facts: &Facts<'_>, ns: &str, name: &str, port: u16) -> 
     let Some(deployment) = facts.object::<Deployment>(ns, name)? else {
         return Ok(Held::No(say!("there is no Deployment {}/{}", ns, name)));
     };
-    let ports = host_ports(deployment);
+    let ports = host_ports(&deployment.metadata, &deployment.spec.template);
     if !ports.contains(&port) {
         let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
         return Ok(Held::No(match ports.as_slice() {
@@ -30,6 +30,13 @@ pub(super) fn listens_on(facts: &Facts<'_>, ns: &str, name: &str, port: u16) -> 
         }));
     }
     Ok(rolled_out(deployment))
+}
+
+pub(super) fn has_left_port(facts: &Facts<'_>, ns: &str, name: &str, port: u16) -> Result<Held, Gap> {
+    let uses = facts
+        .object::<DaemonSet>(ns, name)?
+        .is_none_or(|it| host_ports(&it.metadata, &it.spec.template).contains(&port));
+    Ok(Held::when(!uses, || say!("it still uses port {}", port)))
 }
 
 /// Whether every pod of a Deployment is of its newest template and Ready, and no older one is left.

@@ -234,9 +234,10 @@ pub(super) fn namespace_gone(facts: &Facts<'_>, namespace: &str) -> Result<Held,
 pub(super) fn leaked(facts: &Facts<'_>, sights: &[String]) -> Result<Held, Gap> {
     let networks = storage_networks(facts)?;
     let found = leaks(facts, &networks)?;
-    let books = found.iter().flat_map(|found| &found.books);
-    let still: Vec<String> = books.flat_map(|(book, given)| given.iter().map(|it| sight(book, it))).collect();
-    let other = sights.iter().find(|sight| !still.contains(sight));
+    let books = found.iter().flatten();
+    let still: std::collections::BTreeSet<String> =
+        books.flat_map(|(book, given)| given.iter().map(|it| sight(book, it))).collect();
+    let other = sights.iter().find(|sight| !still.contains(*sight));
     Ok(Held::when(other.is_none(), || say!("{} is not leaked", other.map_or("", String::as_str))))
 }
 

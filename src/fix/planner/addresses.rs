@@ -1,23 +1,23 @@
 //! Addresses that whereabouts keeps for pods that are gone are released.
 //!
 //! A terminating pod releases its own address, so an allocation counts only if seen twice, ten minutes apart: the first run
-//! records it, and the second produces a plan. Each allocation is removed only if its id and podref are unchanged and the
+//! records it, and the second produces a plan. A full range cannot wait for that. Each allocation is removed only if its id and podref are unchanged and the
 //! check still proves that the address is unused; its reservation is removed with it. Undoing the fix restores both.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
 use rookdoctor_knowledge::action;
 use serde_json::{Value, json};
 
 use super::object::deletion;
-use super::{Draft, Drafted, Stop};
-use crate::check::ObjectRef;
-use crate::checks::net::address_leak::whereabouts::{Given, reservation_of};
-use crate::checks::net::address_leak::{Leaks, leaks, sight};
+use super::{Draft, Drafted, Stop, refuse};
+use crate::checks::net::address_leak::{leaks, sight};
+use crate::cluster::names::some_of;
 use crate::cluster::net::networks::storage_networks;
-use crate::facts::kinds;
+use crate::facts::{both, kinds};
 use crate::fix::{Condition, Proposal, Step};
+use crate::hop::records::Record;
 use crate::operation::Edit;
 use crate::say;
 
@@ -25,19 +25,18 @@ use crate::say;
 const APART: SignedDuration = SignedDuration::from_mins(10);
 
 impl Draft<'_> {
-    /// Releases all of the pool that were seen twice.
-    pub(super) fn release_addresses(&mut self, target: &action::Object) -> Drafted {
+    /// Releases those of the finding's pool that were seen twice, or all if their range is full.
+    pub(super) fn release_addresses(&mut self) -> Drafted {
         let (facts, sighted, networks) = (self.facts, self.case.sighted, storage_networks(self.facts)?);
-        let Leaks { books, reservations } =
-            leaks(facts, &networks)?.ok_or_else(|| say!("nothing is leaked anymore: diagnose again"))?;
-        let here = books
-            .iter()
-            .filter(|(it, _)| it.pool.metadata.namespace == target.ns && it.pool.metadata.name == target.name);
+        let (books, pool) = (leaks(facts, &networks)?.unwrap_or_default(), &self.case.placed.finding.objects[0]);
+        let here = books.iter().filter(|(it, _)| it.object() == *pool);
+        let is_full = here.clone().any(|(it, _)| it.is_full());
         let leaked = BTreeMap::from_iter(here.flat_map(|(book, all)| all.iter().map(move |it| (sight(book, it), it))));
+        refuse(leaked.is_empty().then(|| say!("nothing is leaked anymore: diagnose again")))?;
         let age = |sight: &String| sighted.get(sight).map(|at| facts.now().duration_since(*at));
-        let (sights, sure): (Vec<String>, Vec<&Given<'_>>) = leaked
+        let (sights, sure): (Vec<String>, Vec<&Record<'_>>) = leaked
             .iter()
-            .filter(|(sight, _)| age(sight) >= Some(APART))
+            .filter(|(sight, _)| is_full || age(sight) >= Some(APART))
             .map(|(sight, it)| (sight.clone(), *it))
             .unzip();
         if sure.is_empty() {
@@ -49,21 +48,21 @@ impl Draft<'_> {
             };
             return Err(Stop::Instead(Box::new(Proposal::Later { seen: leaked.into_keys().collect(), why })));
         }
-        let removal = json!({"spec": {"allocations": Value::from_iter(sure.iter().map(|it| (it.key, Value::Null)))}});
-        let addresses = Vec::from_iter(sure.iter().map(|it| it.address.to_string())).join(", ");
-        let does = say!(
-            "remove {} from the allocations of {}",
-            addresses,
-            ObjectRef::new(kinds::IP_POOL, &target.ns, &target.name)
-        );
-        self.add(
-            self.patch_step(target, &Edit::Merge(removal))?
-                .map(|it| Step { does, ..it }.guard(Condition::Leaked { sights })),
-        );
-        let kept = sure.iter().filter_map(|it| reservation_of(it.address, &it.allocation.podref, reservations));
-        let kept = facts
-            .each(kept, |facts, it| facts.whole(kinds::IP_RESERVATION, &it.metadata.namespace, &it.metadata.name))?;
-        self.add(kept.all()?.into_iter().filter_map(|(_, whole)| Some(deletion(kinds::IP_RESERVATION, whole?))));
+        let keys = Value::from_iter(sure.iter().filter_map(|it| Some((it.allocation?.0, Value::Null))));
+        let addresses = some_of(BTreeSet::from_iter(sure.iter().map(|it| it.address)), 5);
+        let target = action::Object::new(&kinds::IP_POOL.resource(), &pool.namespace, &pool.name);
+        let patch = self.patch_step(&target, &Edit::Merge(json!({"spec": {"allocations": keys}})))?;
+        let does = say!("remove {} from the allocations of {}", addresses, pool);
+        let mut reads = Ok(Vec::new());
+        for it in sure.iter().filter_map(|it| it.reservation) {
+            let whole = facts.whole(kinds::IP_RESERVATION, &it.metadata.namespace, &it.metadata.name);
+            reads = both(reads, whole).map(|(mut all, whole)| {
+                all.extend(whole.map(|it| deletion(kinds::IP_RESERVATION, it)));
+                all
+            });
+        }
+        let mut steps = patch.map(|it| Step { does, ..it }).into_iter().chain(reads?);
+        self.add(steps.next().map(|it| it.guard(Condition::Leaked { sights })).into_iter().chain(steps));
         self.describe(
             say!("release {}, which no pod is using", addresses),
             [say!("users of this range that bypass whereabouts are not visible: another cluster, a host, a virtual machine")],

@@ -3,8 +3,10 @@
 use super::Draft;
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
 use crate::facts::kinds;
-use crate::fix::Condition;
+use crate::fix::restart::READY_WITHIN;
+use crate::fix::{Condition, Step};
 use crate::objects::kube::Pod;
+use crate::operation::Resource;
 use crate::say;
 
 impl Draft<'_> {
@@ -27,7 +29,21 @@ impl Draft<'_> {
                 [say!("if its log then shows \"waiting for ovs ready\" or \"network not ready after … ping to gateway\", the fault is in the layer below: delete the ovs-ovn pod on {}, and on no other node", node)],
             );
         } else if name.starts_with(CONTROLLER) {
-            self.guard([Condition::OvnLeads]);
+            // An earlier step may be what brings them back.
+            match self
+                .choice
+                .writes()
+                .iter()
+                .filter_map(|it| it.object())
+                .any(|it| it.is(Resource::Node) || it.name.starts_with("ovn-central"))
+            {
+                true => self.add([Step::wait(
+                    say!("wait until {}", Condition::OvnLeads.text()),
+                    Condition::OvnLeads,
+                    READY_WITHIN,
+                )]),
+                false => self.guard([Condition::OvnLeads]),
+            }
             guards.extend((!node.is_empty()).then(|| Condition::NodeReady { node: node.clone() }));
             self.interrupts([say!("if this pod is the leader, new pods wait for an address until another takes over, usually half a minute; running pods keep theirs")]);
             let log = say!(

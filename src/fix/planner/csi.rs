@@ -57,6 +57,17 @@ impl Draft<'_> {
         Ok(())
     }
 
+    /// A pod that is deleted before its DaemonSet has the new port would come back with the old one.
+    pub(super) fn move_port(&mut self, driver: &action::Object, edit: &Edit) -> Drafted {
+        self.patch(driver, edit)?;
+        let port = self.case.placed.finding.detail.as_ref().and_then(|it| it.parse().ok());
+        let (ns, daemon_set) = (driver.ns.clone(), format!("{}-nodeplugin", driver.name));
+        let restarts = self.choice.writes().iter().any(|it| matches!(it, action::Mutation::Restart(_)));
+        let until = port.filter(|_| restarts).map(|port| Condition::HasLeftPort { ns, daemon_set, port });
+        self.add(until.map(|it| Step::wait(say!("wait until {}", it.text()), it, RECONCILED_WITHIN)));
+        Ok(())
+    }
+
     /// The layout of the drivers, if the finding is about their configuration.
     pub(super) fn stale_config(&self) -> Result<Option<Layout>, Gap> {
         if self.case.placed.check != &cluster_config_stale::CHECK || !self.choice.is_own {
@@ -193,4 +204,8 @@ fn known_elsewhere(facts: &Facts<'_>, node: &str, driver: &str) -> Result<bool, 
     let mut others = all.iter().filter(|it| it.metadata.name != node).peekable();
     let alone = others.peek().is_none();
     Ok(alone || others.any(|it| it.spec.drivers.iter().any(|known| known.name == driver)))
+}
+
+pub(super) fn is_of_port(path: &[String]) -> bool {
+    path.iter().any(|it| it == "containerExtraArgs" || it == "metricsPort")
 }

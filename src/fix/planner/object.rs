@@ -3,15 +3,17 @@
 use rookdoctor_knowledge::action::{self, Precondition};
 use serde_json::{Value, json};
 
+use super::csi::is_of_port;
 use super::{Draft, Drafted};
 use crate::check::Text;
 use crate::checks::img::toolbox_stale::TOOLBOX;
 use crate::cluster::rook::operator::{DO_NOT_RECONCILE, OPERATOR};
 use crate::facts::{Facts, Gap, Kind, kinds};
-use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN};
+use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN, take_away};
 use crate::fix::{Act, Condition, Object, Risk, Step, words};
-use crate::operation::Edit;
+use crate::objects::kube::Pod;
 use crate::operation::edited::{applied, read};
+use crate::operation::{Edit, Resource};
 use crate::say;
 
 /// Marks an object that a fix has created, so that `fix undo` deletes no other.
@@ -41,9 +43,10 @@ impl<'c> Draft<'c> {
                 self.cancel_cleanup(target, edit)
             }
             ["metadata", "labels", DO_NOT_RECONCILE] => self.resume_reconcile(target, edit),
-            ["spec", "allocations", ..] if self.choice.is_own => self.release_addresses(target),
+            ["spec", "allocations", ..] if self.choice.is_own => self.release_addresses(),
             ["spec", "config"] => self.set_network(target, edit),
             ["data", key] if key.starts_with("CSIADDONS_") => self.move_ports(target, edit),
+            _ if fields.iter().any(|(path, _)| is_of_port(path)) => self.move_port(target, edit),
             [.., "limits", "memory"] => self.set_memory_limit(target, edit, (path, value)),
             [.., TOOLBOX, "image"] => self.set_toolbox_image(target, edit, value),
             _ => self.patch(target, edit),
@@ -139,6 +142,16 @@ impl<'c> Draft<'c> {
     }
 
     pub(super) fn delete(&mut self, target: &action::Object) -> Drafted {
+        if target.kind == action::Kind::IpReservation && self.choice.is_own {
+            return self.release_addresses();
+        }
+        if let Some(pod) =
+            target.is(Resource::Pod).then(|| self.facts.object::<Pod>(&target.ns, &target.name)).transpose()?
+        {
+            let down = Condition::StillDown { ns: target.ns.clone(), pod: target.name.clone() };
+            self.add(pod.map(|it| take_away(self.facts, it)).transpose()?.map(|it| it.guard(down)));
+            return Ok(());
+        }
         let (kind, read) = self.read(target)?;
         if let Some(webhooks) = read["webhooks"].as_array().filter(|_| self.choice.is_own) {
             self.end_webhooks(&target.name, webhooks)?;

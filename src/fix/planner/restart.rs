@@ -6,14 +6,15 @@ use super::{Draft, Drafted, refuse};
 use crate::check::Severity;
 use crate::cluster::node::placement::barred;
 use crate::cluster::rook::operator::OPERATOR;
-use crate::facts::{Facts, Gap, Select};
+use crate::facts::{Facts, Gap, Select, kinds, optional};
 use crate::fix::consumers::selector;
 use crate::fix::pause::{Pause, in_effect};
 use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN, in_order, of_daemon_set, operator_steps, take_away};
-use crate::fix::{Act, Condition, Plan, Step};
+use crate::fix::{Act, Condition, Object, Plan, Step};
 use crate::objects::kube::{Node, Pod};
 use crate::operation::Resource;
 use crate::say;
+use crate::state::State;
 
 impl Draft<'_> {
     pub(super) fn restart(&mut self, target @ action::Object { ns, name, .. }: &action::Object) -> Drafted {
@@ -103,10 +104,39 @@ impl Draft<'_> {
             .all(|it| it.metadata.name.starts_with("rook-ceph-") && action::role(&it.metadata.name) != Role::NodePlugin)
         {
             pods.iter().try_for_each(|pod| self.guard_attachments(pod))?;
-            self.add(in_order(self.facts, &pods)?.steps());
+            let steps = in_order(self.facts, &pods)?.steps();
+            if self.case.placed.state() == State::StorageNetwork && pods.len() == 1 && self.plan.steps.is_empty() {
+                return self.add_cure(steps);
+            }
+            self.add(steps);
             return Ok(());
         }
         pods.into_iter().try_for_each(|pod| self.restart_pod(pod))
+    }
+
+    /// Where the fault itself keeps PGs inactive, its OSD may stop unless that makes another one inactive. Its budget knows no such exception.
+    fn add_cure(&mut self, steps: impl Iterator<Item = Step>) -> Drafted {
+        for mut step in steps {
+            let asked = step.guards.iter_mut().find(|it| matches!(it, Condition::OkToStop { .. }));
+            if let Some(guard) = asked
+                && let Condition::OkToStop { osds } = guard.clone()
+                && let Some(count) = optional(self.facts.ok_to_stop(&osds))?.and_then(|it| it.only_inactive())
+            {
+                self.plan.warn(say!(
+                    "ok-to-stop says no because of {} PGs that are inactive already; it finds no other that would stop",
+                    count
+                ));
+                *guard = Condition::StopsNoActivePg { osds };
+                if let Act::Evict { object } = step.act.clone() {
+                    (step.does, step.act) = (
+                        say!("delete pod {}; its owner recreates it", object.name),
+                        Act::Delete { object, saved: None },
+                    );
+                }
+            }
+            self.add([step]);
+        }
+        Ok(())
     }
 
     fn restart_pod(&mut self, pod: &Pod) -> Drafted {
@@ -153,9 +183,16 @@ fn is_restarted(steps: &[Step], pod: &str) -> bool {
 
 /// If the plan itself changes the pod's template, the test for other pending changes must come before that.
 fn after_template_change(mut delete: Step, pod: &Pod, plan: &mut Plan) -> Step {
-    let is_of_owner = |step: &&mut Step| matches!(&step.act, Act::Patch { object, .. } if pod.workload() == Some((&object.kind, &object.name)));
+    let is_its = |it: &Object| {
+        let is_driver = |(_, name): (&str, &str)| it.kind == kinds::DRIVER.kind && name.starts_with(&it.name);
+        pod.workload().is_some_and(|own| own == (&it.kind, &it.name) || is_driver(own))
+    };
+    let is_of_owner = |step: &&mut Step| matches!(&step.act, Act::Patch { object, .. } if is_its(object));
     if let Some(patch) = plan.steps.iter_mut().find(is_of_owner) {
-        patch.guards.extend(delete.guards.extract_if(.., |it| matches!(it, Condition::SameRevision { .. })));
+        let same = Vec::from_iter(delete.guards.extract_if(.., |it| matches!(it, Condition::SameRevision { .. })));
+        // With OnDelete, other pods of a Driver are meant to stay behind.
+        let is_of_driver = matches!(&patch.act, Act::Patch { object, .. } if object.kind == kinds::DRIVER.kind);
+        patch.guards.extend(same.into_iter().filter(|_| !is_of_driver));
     }
     delete
 }

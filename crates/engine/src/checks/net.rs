@@ -22,6 +22,7 @@ pub mod nad_missing;
 pub mod nad_networks_overlap;
 pub mod nad_overlaps_cluster_network;
 pub mod nad_range_exhausted;
+pub mod network_account_unbound;
 pub mod network_path_broken;
 pub mod network_policy_blocks;
 pub mod node_cut_off;

@@ -1,8 +1,10 @@
 //! Kube-OVN.
 
 pub mod attachment_without_subnet;
+pub mod database_nodes_disagree;
 pub mod kube_ovn_cni_unhealthy;
 pub mod kube_ovn_controller_unhealthy;
+pub mod node_setting_differs;
 pub mod not_hardened;
 pub mod ovn_central_down;
 pub mod ovn_database_broken;

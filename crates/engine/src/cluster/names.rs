@@ -27,7 +27,7 @@ pub(crate) fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 /// `a, b and 3 more`
-pub(crate) fn some_of<T: ToString>(items: impl IntoIterator<Item = T>, shown: usize) -> Text {
+pub fn some_of<T: ToString>(items: impl IntoIterator<Item = T>, shown: usize) -> Text {
     let mut items = items.into_iter();
     let first = list(items.by_ref().take(shown));
     match items.count() {

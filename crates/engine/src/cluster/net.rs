@@ -6,9 +6,13 @@ pub(crate) mod shared_ipam;
 
 use ipnet::IpNet;
 
+use crate::check::Text;
+use crate::cluster::names::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
+use crate::lang::listed;
 use crate::objects::kube::Node;
+use crate::say;
 
 pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
     one.contains(other) || other.contains(one)
@@ -26,4 +30,11 @@ pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
 /// The ranges from which the node's pods get their addresses.
 pub(crate) fn pod_cidrs(node: &Node) -> Vec<IpNet> {
     node.spec.pod_cidrs.iter().filter_map(|range| range.parse().ok()).collect()
+}
+
+/// The largest few holders, from the holder of each address.
+pub(crate) fn holders(all: impl Iterator<Item = Text>) -> Text {
+    let mut counts = Vec::from_iter(grouped(all.map(|it| (it.english(), it))).into_values());
+    counts.sort_by_key(|it| std::cmp::Reverse(it.len()));
+    say!("its addresses went to {}", listed(counts.iter().take(3).map(|it| say!("{} ({})", it[0], it.len()))))
 }

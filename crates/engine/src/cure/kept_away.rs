@@ -130,7 +130,7 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
 }
 
 /// Whether a volume of the driver is attached that a process in a plugin's pod mounts.
-fn serves_mounts(facts: &Facts<'_>, driver: &str) -> Result<bool, Gap> {
+pub(crate) fn serves_mounts(facts: &Facts<'_>, driver: &str) -> Result<bool, Gap> {
     let facts = facts.fresh();
     let read = optional(both(facts.storage_classes(), both(facts.volumes(), facts.attachments())))?;
     Ok(read.is_some_and(|(classes, (volumes, attachments))| {

@@ -169,7 +169,12 @@ impl<'t> Refusal<'t> {
 }
 
 /// Binds a role, by kind and name, to a ServiceAccount: in one namespace, or else in all.
-fn bind(within: Option<&str>, name: &str, (role_kind, role): (&str, &str), (ns, account): (&str, &str)) -> Command {
+pub(crate) fn bind(
+    within: Option<&str>,
+    name: &str,
+    (role_kind, role): (&str, &str),
+    (ns, account): (&str, &str),
+) -> Command {
     let (kind, metadata) = match within {
         Some(within) => ("RoleBinding", json!({"name": name, "namespace": within})),
         None => ("ClusterRoleBinding", json!({"name": name})),

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Culprit, Evidence, Finding, Flaw, ObjectRef, Place, Remedy, Severity, Summary, Text};
 use crate::cluster::kube::pods::daemon_place;
+use crate::cluster::names::grouped;
+use crate::cure::net::nad_remedy;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};
@@ -18,6 +20,8 @@ use crate::{plural, say};
 
 /// Multus errors when the API server rejects its token. Other plugins that call the API server use different messages.
 const UNAUTHORIZED: &[&str] = &["error waiting for pod: Unauthorized", "error getting pod: Unauthorized"];
+/// macvlan says it before the MTU of its master.
+pub(crate) const MASTER_MTU: &str = "must be [0, master MTU(";
 /// A plugin error is quoted up to here.
 const QUOTED: usize = 240;
 
@@ -40,6 +44,8 @@ pub(crate) enum Blame {
     RangeExhausted,
     /// The node has no interface of the master's name: NET013.
     MasterMissing,
+    /// The NAD asks for a larger MTU than its master has: NET021.
+    MtuAboveMaster,
     /// The node has no binary of the plugin: NET014.
     PluginMissing,
     /// No other check knows it.
@@ -59,6 +65,14 @@ pub(crate) struct Failure<'s> {
 }
 
 impl Failure<'_> {
+    pub fn merged(all: Vec<Self>) -> Option<Self> {
+        all.into_iter().reduce(|mut one, more| {
+            one.events.extend(more.events);
+            one.pods.extend(more.pods);
+            one
+        })
+    }
+
     /// How many of the pods are Rook's.
     pub fn of_rook(&self, cluster: &Cluster) -> usize {
         let ours = |ns: &String| *ns == cluster.ns || *ns == cluster.operator_ns;
@@ -98,7 +112,13 @@ impl Failure<'_> {
     }
 
     /// A finding about the node, with the pods that it hurts.
-    pub fn finding(&self, cluster: &Cluster, object: ObjectRef, summary: Text, remedy: Remedy) -> Finding {
+    pub fn finding(
+        &self,
+        cluster: &Cluster,
+        object: ObjectRef,
+        summary: impl Into<Summary>,
+        remedy: Remedy,
+    ) -> Finding {
         let severity = if self.of_rook(cluster) > 0 { Severity::Critical } else { Severity::Warning };
         Finding::new(severity, object, summary, remedy)
             .at([Place::node(&self.node)])
@@ -123,21 +143,28 @@ pub(crate) fn attachments<'s>(facts: &Facts<'s>) -> Result<&'s [NetworkAttachmen
     if facts.installed(kinds::NETWORK_ATTACHMENT)? { facts.network_attachments() } else { Ok(&[]) }
 }
 
-/// A finding for each failure that is blamed so, at the network that was being added, if that is known.
-pub(crate) fn each_blamed(
-    facts: &Facts<'_>,
-    blame: Blame,
-    finding: impl Fn(&Cluster, &Failure<'_>, Option<&NetworkAttachment>) -> Finding,
-) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
+/// The failures that are blamed so, by the NAD that was being added, if that is known.
+pub(crate) type ByNetwork<'s> = Vec<(Option<&'s NetworkAttachment>, Vec<Failure<'s>>)>;
+
+pub(crate) fn by_network<'s>(facts: &Facts<'s>, blame: Blame) -> Result<(ByNetwork<'s>, Vec<Unknown>), Gap> {
     let (failures, attachments) = both(failures(facts), attachments(facts).settled())?;
-    // Only used to identify the network.
     let attachments = attachments.unwrap_or_default();
-    let findings = failures.blamed_on(blame).map(|failure| {
-        let network = failure.network(attachments);
-        finding(cluster, failure, network).at(network.map(|nad| Place::Network(nad.full_name())))
-    });
-    Ok(Answered::judged(findings.collect()).blind(failures.blind))
+    let blamed = failures.groups.into_iter().filter(|it| it.blame == blame);
+    let groups = grouped(blamed.map(|it| (it.network(attachments).map(NetworkAttachment::full_name), it)));
+    Ok((groups.into_values().map(|all| (all[0].network(attachments), all)).collect(), failures.blind))
+}
+
+/// One finding for a field of a NAD, on however many nodes pods fail for it.
+pub(crate) fn of_nad(cluster: &Cluster, all: Vec<Failure<'_>>, culprit: &Culprit) -> Option<Finding> {
+    let nodes = Vec::from_iter(all.iter().map(|it| Place::node(&it.node)));
+    let (failure, ObjectRef { namespace, name, .. }) = (Failure::merged(all)?, &culprit.object);
+    let key = culprit.field.trim_start_matches("spec.config.");
+    let Flaw::WrongKind(why) = &culprit.flaw else { return None };
+    let cause = say!("the NAD {}/{} has {} {}, but {}", namespace, name, key, culprit.name(), why);
+    let summary = Summary::from(say!("{} cannot start", failure.victims(cluster))).because(cause);
+    let finding = failure.finding(cluster, culprit.object.clone(), summary, nad_remedy(culprit));
+    let finding = Finding { evidence: [vec![culprit.evidence()], finding.evidence].concat(), ..finding };
+    Some(finding.detail(key).at(nodes).at([Place::Network(format!("{namespace}/{name}"))]))
 }
 
 /// The word in quotation marks right after this text.
@@ -237,6 +264,7 @@ fn decode(event: &Event) -> (String, Blame) {
     let refused = UNAUTHORIZED.iter().any(|sign| inner.contains(sign));
     let blame = match Step::Sandbox.failure(inner).map_or("", |known| &known.name) {
         _ if refused => Blame::MultusToken,
+        _ if inner.contains(MASTER_MTU) => Blame::MtuAboveMaster,
         "nad-missing" if inner.contains("): Unauthorized") => Blame::MultusToken,
         "nad-missing" => Blame::NadMissing,
         "default-network-not-ready" => Blame::DefaultNetwork,

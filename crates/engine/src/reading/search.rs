@@ -208,6 +208,10 @@ fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Observation]) -
     {
         said.retain(|it| !matches!(it.evidence.source(), Source::Log { container, .. } if container != sidecar));
     }
+    // No mount waits for csi-snapshotter.
+    if state(check, finding) == State::Mounted {
+        said.retain(|it| !matches!(it.evidence.source(), Source::Log { container: "csi-snapshotter", .. }));
+    }
     own_volumes::retain(&facts.fresh(), finding, &mut said)?;
     Ok(said)
 }

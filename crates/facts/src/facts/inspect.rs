@@ -3,6 +3,7 @@
 //! None of them opens a file on a Ceph volume, so a hung mount cannot block them. Any may run in a CSI pod, so the shell
 //! scripts filter with the shell and coreutils alone.
 
+pub mod links;
 pub mod network;
 pub mod node;
 pub(super) mod script;
@@ -12,6 +13,7 @@ use serde_json::json;
 use super::places::file_name;
 
 const NETWORK: &str = include_str!("inspect/network.py");
+const LINKS: &str = include_str!("inspect/links.py");
 /// The second to last argument of every such command. The last is the name of the inspection.
 pub const MARK: &str = "rookdoctor-inspect";
 /// Time limit of a command, in seconds.
@@ -26,7 +28,7 @@ pub enum Inspection {
         connect: Vec<String>,
         measure: Vec<String>,
     },
-    /// Interfaces with their MTU and state, and IPv4 routes. From a pod on the host network.
+    /// Interfaces and routes; with Python also their parents and addresses, and with OVS the settings of its tunnels. From a pod on the host network.
     Links,
     /// Block devices, with their signatures if the pod is privileged.
     Disks,
@@ -37,7 +39,9 @@ pub enum Inspection {
         configuration: String,
         binaries: String,
     },
-    /// Listening TCP sockets, with their process if the pod sees the host's.
+    /// The configurations with which Multus has attached the pods of this namespace, other than to the default network.
+    Attached(String),
+    /// Listening TCP sockets, with their process and its cgroup if the pod sees the host's.
     Listeners,
     /// Whether the kernel has the modules that Ceph volumes need.
     Modules,
@@ -56,6 +60,7 @@ impl Inspection {
             Self::Disks => "disks",
             Self::Space(_) => "space",
             Self::Cni { .. } => "cni",
+            Self::Attached(_) => "attached",
             Self::Listeners => "listeners",
             Self::Modules => "modules",
             Self::Clients => "clients",
@@ -78,8 +83,8 @@ impl Inspection {
             ),
             Self::Links => shell(
                 "cat",
-                r#"cd /sys/class/net; for i in *; do case $i in veth*|cali*|lxc*|*_h) ;; *) echo link $i $(exec cat $i/mtu $i/operstate);; esac; done; while read _ d _ _ _ _ _ m _; do echo route $d $m; done </proc/net/route"#,
-                &[],
+                r#"cd /sys/class/net; for i in *; do case $i in veth*|cali*|lxc*|*_h) ;; *) echo link $i $(exec cat $i/mtu $i/operstate);; esac; done; while read _ d _ _ _ _ _ m _; do echo route $d $m; done </proc/net/route; for k in ovn-encap-ip ovn-encap-type ovn-remote; do v=$(exec ovs-vsctl -t 1 get open . external_ids:$k) && echo tunnel $k $v; done; python3 -I -S -c "$1""#,
+                &[&compact(LINKS)],
             ),
             // Without blkid the signatures are `unread`. An encrypted volume hangs with the RBD device below it.
             Self::Disks => shell(
@@ -93,9 +98,14 @@ impl Inspection {
                 r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
                 &[configuration, binaries],
             ),
+            Self::Attached(ns) => shell(
+                "base64 cat tr",
+                r#"cd /var/lib/cni/multus/results && for f in *; do case $f in *-eth0) continue;; esac; t=$(exec cat -- "$f"); case $t in *"\"K8S_POD_NAMESPACE\",\"$1\""*) p=${t#*\"K8S_POD_NAME\",\"}; c=${t#*\"config\":\"}; printf 'attached %s ' "${p%%\"*}"; echo "${c%%\"*}" | base64 -d | tr -d '\n'; echo;; esac; done"#,
+                &[ns],
+            ),
             Self::Listeners => shell(
                 "cat ls",
-                r#"cat /proc/net/tcp /proc/net/tcp6 | while read _ l _ s _ _ _ _ _ i _; do [ "$s" = 0A ] && echo listen $((0x${l##*:})) $i; done; cd /proc; ls -l [0-9]*/fd | while read l; do case $l in */fd:) p=${l%%/*}; read c <$p/comm;; *socket:*) i=${l##*[}; echo socket ${i%]} $p $c;; esac; done"#,
+                r#"all=$(reap; cat /proc/net/tcp /proc/net/tcp6 | while read _ l _ s _ _ _ _ _ i _; do [ "$s" = 0A ] && echo listen $((0x${l##*:})) $i .; done); echo "$all"; cd /proc; ls -l [0-9]*/fd | while read l; do case $l in */fd:) p=${l%%/*};; *socket:*) i=${l##*[}; case $all in *" ${i%]} ."*) read c <$p/comm; echo socket ${i%]} $p $c; g=; while read x; do case $x in *pod*) g=$x; break;; 0::*|*name=systemd*) g=$x;; esac; done <$p/cgroup; echo cgroup $p $g;; esac;; esac; done"#,
                 &[],
             ),
             Self::Modules => {
@@ -125,6 +135,7 @@ impl Inspection {
             Self::Disks => "lsblk -f",
             Self::Space(_) => "df -h",
             Self::Cni { .. } => "ls -l /etc/cni/net.d /opt/cni/bin",
+            Self::Attached(_) => "ls /var/lib/cni/multus/results",
             Self::Listeners => "ss -ltnp",
             Self::Modules => "lsmod",
             Self::Clients => "cat /sys/kernel/debug/ceph/*/status",
@@ -189,6 +200,7 @@ mod tests {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let found = run(&Inspection::Listeners).listener(listener.local_addr().unwrap().port()).unwrap();
         assert_eq!(found.process.map(|(pid, _)| pid), Some(std::process::id()));
+        assert!(found.cgroup.is_some());
         assert!(run(&Inspection::Links).links.iter().any(|link| link.name == "lo" && link.mtu > 0));
 
         let directory = tempfile::Builder::new().prefix("$(touch x) ;").tempdir().unwrap();

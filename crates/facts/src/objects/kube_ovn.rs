@@ -34,6 +34,8 @@ pub struct SubnetSpec {
     pub vlan: String,
     pub default: bool,
     pub namespaces: Vec<String>,
+    /// Addresses, or ranges such as `10.0.0.1..10.0.0.9`.
+    pub exclude_ips: Vec<String>,
     #[serde(flatten)]
     others: serde_json::Map<String, Value>,
 }

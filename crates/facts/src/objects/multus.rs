@@ -91,6 +91,8 @@ pub struct Plugin {
     pub mode: String,
     /// The host's interface, where the plugin has one. Kept as they come, like the next: others may write them otherwise.
     pub master: Value,
+    /// Then its master is an interface of the pod.
+    pub link_in_container: Value,
     pub bridge: Value,
     pub vlan: Value,
     pub mtu: Value,

@@ -29,3 +29,10 @@ pub const OVS_FAULTS: &[&str] = &[
     "br-int.mgmt: connection failed",
     "db.sock: database connection failed",
 ];
+
+/// The interface through which a node reaches the pods.
+pub const NODE_LINK: &str = "ovn0";
+/// On a Node, it overrides `--iface` of kube-ovn-cni.
+pub const TUNNEL_INTERFACE: &str = "ovn.kubernetes.io/tunnel_interface";
+/// The label of the nodes that have the databases.
+pub const ROLE: (&str, &str) = ("kube-ovn/role", "master");

@@ -113,7 +113,7 @@ failures:
   cure: restart kube-ovn-controller, which then reprocesses every pod
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
-  lacks: [Addresses, KubeOvnController]
+  lacks: [Addresses, KubeOvnController, OvnCentral, NetworkRights]
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; request ip return 500 no address allocated to pod rook-ceph/rook-ceph-osd-1-798wnjcq9l-p6fwv provider ovn, please see kube-ovn-controller logs to find errors'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: multus-sandbox-calico-unauthorized

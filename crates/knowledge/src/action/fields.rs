@@ -74,6 +74,7 @@ const FS_OR_STORE: &[Kind] = &[Common(CephFilesystem), Common(CephObjectStore)];
 pub(super) const TABLE: &[Row] = &[
     (&[Common(Node)], Always, Routine, Nothing, &["spec unschedulable"]),
     (&[Common(Node)], Always, Setting, Pods, &["spec taints", "metadata labels *"]),
+    (&[Common(Node)], Removed, Setting, Nothing, &["metadata annotations ovn.kubernetes.io/tunnel_interface"]),
     (&[Common(Namespace)], Always, Guarded, Nothing, &["metadata labels pod-security.kubernetes.io/*"]),
     (&[Common(ResourceQuota)], Always, Setting, Nothing, &["spec hard *"]),
     (&[Common(StorageClass)], Always, Setting, Nothing, &["parameters *", "provisioner", "allowVolumeExpansion"]),
@@ -89,6 +90,7 @@ pub(super) const TABLE: &[Row] = &[
     (&[Kind::ObjectBucketClaim], Always, Setting, Nothing, &["spec additionalConfig *axObjects", "spec additionalConfig *axSize", "spec storageClassName"]),
     (&[Kind::NetworkAttachment], Always, Routine, Nothing, &["spec config"]),
     (&[Kind::IpPool], Always, Routine, Nothing, &["spec allocations"]),
+    (&[Kind::Subnet], Asked, Setting, Nothing, &["spec cidrBlock", "spec excludeIps", "spec allowSubnets", "spec acls"]),
 
     (&[Common(Deployment)], Always, Routine, Pods, &["spec replicas"]),
     (&[Common(Deployment)], Always, Setting, Pods, &["spec strategy"]),
@@ -120,6 +122,8 @@ pub(super) const TABLE: &[Row] = &[
     (&[Kind::Driver], Always, Setting, NodePlugins, &["spec deployCsiAddons", "spec nodePlugin kubeletDirPath", "spec nodePlugin resources", "spec nodePlugin tolerations"]),
     (&[Kind::Driver], Always, Setting, Pods, &["spec controllerPlugin affinity", "spec controllerPlugin priorityClassName"]),
     (&[Kind::Driver], Always, Setting, NodePlugins, &["spec nodePlugin affinity", "spec nodePlugin priorityClassName", "spec nodePlugin updateStrategy type"]),
+    (&[Kind::Driver], Always, Setting, Pods, &["spec controllerPlugin containerExtraArgs"]),
+    (&[Kind::Driver], Always, Setting, NodePlugins, &["spec nodePlugin containerExtraArgs", "spec liveness metricsPort"]),
     (DEFAULTS, Always, Setting, Pods, &["spec driverSpecDefaults controllerPlugin resources", "spec driverSpecDefaults controllerPlugin tolerations"]),
     (DEFAULTS, Always, Setting, Pods, &["spec driverSpecDefaults controllerPlugin affinity", "spec driverSpecDefaults controllerPlugin priorityClassName"]),
     (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin resources", "spec driverSpecDefaults nodePlugin tolerations"]),

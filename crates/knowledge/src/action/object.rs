@@ -25,6 +25,7 @@ pub enum Kind {
     OperatorConfig,
     VolumeSnapshot,
     CephObjectStoreUser,
+    Subnet,
 }
 
 /// The names that kubectl takes. The first is printed.
@@ -48,6 +49,7 @@ const NAMES: &[(Kind, &[&str])] = &[
     (OperatorConfig, &["operatorconfigs.csi.ceph.io"]),
     (VolumeSnapshot, &["volumesnapshot", "volumesnapshots.snapshot.storage.k8s.io"]),
     (CephObjectStoreUser, &["cephobjectstoreuser", "cephobjectstoreusers.ceph.rook.io"]),
+    (Subnet, &["subnets.kubeovn.io"]),
     (IpPool, &["ippools.whereabouts.cni.cncf.io"]),
     (IpReservation, &["overlappingrangeipreservations.whereabouts.cni.cncf.io"]),
 ];
@@ -70,7 +72,7 @@ impl Kind {
 
     pub(super) fn is_namespaced(&self) -> bool {
         use Resource::{ClusterRoleBinding, Namespace, Node, StorageClass};
-        !matches!(self, Common(Node | Namespace | ClusterRoleBinding | StorageClass) | Other(_))
+        !matches!(self, Common(Node | Namespace | ClusterRoleBinding | StorageClass) | Subnet | Other(_))
             && !matches!(self, PersistentVolume | VolumeSnapshotContent | ValidatingWebhook | MutatingWebhook)
     }
 }

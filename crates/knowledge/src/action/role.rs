@@ -87,3 +87,12 @@ pub(super) fn restart(write: &Mutation) -> Option<Restart> {
         names.iter().all(|name| of(name) == role) && (names.len() == 1 || !matches!(role, Role::Mon | Role::Osd));
     is_one_role.then_some(Restart { role, daemon, scope, is_applied })
 }
+
+/// The ServiceAccounts of Multus, whereabouts and Kube-OVN, each with the ClusterRole that its manifest binds to it.
+pub const NETWORK_ROLES: &[(&str, &str)] = &[
+    ("multus", "multus"),
+    ("whereabouts", "whereabouts-cni"),
+    ("ovn", "system:ovn"),
+    ("ovn-ovs", "system:ovn-ovs"),
+    ("kube-ovn-cni", "system:kube-ovn-cni"),
+];

@@ -1,4 +1,5 @@
 pub mod clash;
+mod moved;
 pub mod ports;
 
 use serde_json::json;
@@ -6,8 +7,9 @@ use serde_json::json;
 use self::clash::Clash;
 use self::ports::{Clashes, clashes, free};
 use crate::check;
-use crate::check::{Answered, Remedy};
+use crate::check::{Answered, Finding, Remedy};
 use crate::cluster::rook::operator::{configure, rook_version};
+use crate::cure::net::free_port;
 use crate::facts::{Facts, Gap};
 use crate::products::version::Version;
 use crate::say;
@@ -22,7 +24,8 @@ check! {
     /// cluster is on the host network, those of its monitors (3300, 6789), mgr (9283, 8443) and object gateways,
     /// compared with each other and with DaemonSets in all namespaces. This check covers every conflict that involves
     /// no CSI-Addons sidecar: `liveness-prometheus` metrics (9080, 9081, 9090, 9091), or an unrelated workload.
-    /// `diagnose --only CSI005 -v` prints the port map. Listeners outside Kubernetes are not visible here.
+    /// `diagnose --only CSI005 -v` prints the port map. If no template explains a lost port, its socket on the node is followed
+    /// to the process, and to the pod or unit of that.
     ///
     /// # Why it matters
     /// Metrics ports appear only in arguments, so the scheduler does not see them: the second listener on a node
@@ -34,6 +37,7 @@ check! {
     /// node, `ss -ltnp 'sport = :9081'` shows which process holds the port.
     ///
     /// # Fix
+    /// Where a Driver or the OperatorConfig has chosen the port, `fix` gives the driver that lost it another.
     /// Each of these changes replaces the node plugins, and ceph-fuse and rbd-nbd mounts die with them: stop the pods
     /// that use such mounts first. A ceph-csi-operator Driver has one metrics port for both its node plugin and its
     /// controller plugin. Rook 1.18.2 put both on the host network, and Rook 1.18.3 stopped setting `liveness`:
@@ -53,6 +57,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let mut findings = Vec::new();
     for clash in found.clashes.iter().filter(|clash| !clash.is_csi_addons()) {
+        if let Some(culprit) = moved::culprit(facts, clash, &found)? {
+            let finding = clash.finding(culprit.remedy()).map(|it| it.evidence([culprit.evidence()]));
+            let set_by = say!("{} sets it in {}", culprit.object, culprit.field);
+            findings.extend(
+                finding
+                    .map(|it| Finding { summary: it.summary.clone().extended(|it| say!("{}; {}", it, set_by)), ..it }),
+            );
+            continue;
+        }
         let remedy = match facts.is_without_rook() {
             true => without_rook(clash, &found),
             false => remedy(ns, clash, &found, rook_version(facts)?),
@@ -86,6 +99,9 @@ fn first_node(clash: &Clash<'_>) -> String {
 fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Version>) -> Remedy {
     if let Some(remedy) = other_metrics_port(ns, clash, found, version) {
         return remedy;
+    }
+    if let Some(owner) = &clash.owner {
+        return free_port(owner);
     }
     if clash.is_foreign() {
         let remedy = Remedy::proved(say!(

@@ -1,31 +1,28 @@
+mod cures;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use serde_json::json;
-
+use self::cures::{duplicate, without_record};
 use super::multus_networks;
-use crate::action::{Mutation, Object};
-use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::check::Answered;
 use crate::cluster::net::daemon_rows;
 use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, both};
-use crate::lang::clauses;
+use crate::facts::{Facts, Gap, Settled, both, optional};
+use crate::hop::records::{Book, books};
 use crate::objects::ceph::{FsDump, Osd};
 use crate::objects::kube::Pod;
-use crate::objects::multus::NETWORK_STATUS;
-use crate::say;
-use crate::shell::Command;
+use crate::{check, time};
 
 check! {
     /// # What it finds
-    /// Two Ceph daemons have the same address on a Multus network.
+    /// Two Ceph daemons have the same address on a Multus network, or one has an address that whereabouts may give out again.
     ///
     /// # What it looks at
     /// Addresses in Ceph's maps that two daemons on a Multus network share (OSDs, MDS), and whether two running pods
-    /// have them according to their `network-status`. Networks with `host-local` are covered by NET012.
+    /// have them according to their `network-status`. Networks with `host-local` are covered by NET012. And the
+    /// running daemons that the network's IPPool does not name.
     ///
     /// # Why it matters
     /// The two take turns receiving each other's traffic: OSDs are marked down and report that they were wrongly marked
@@ -36,7 +33,8 @@ check! {
     /// ippools.whereabouts.cni.cncf.io -A -o yaml`.
     ///
     /// # Fix
-    /// Delete the less critical pod (an MDS or RGW before an OSD): it gets another address. Then upgrade whereabouts:
+    /// Delete the pod that has the address without a record: it gets another. If the other one is an OSD that is down, give
+    /// the record to the first and delete that one instead, so that no PG stops. Then upgrade whereabouts:
     /// before 0.6, its ip-reconciler frees the addresses of pods that are just starting; until then, suspend the
     /// CronJob `ip-reconciler`.
     ///
@@ -44,25 +42,53 @@ check! {
     /// whereabouts, issue 207 and pull request 246; Rook: CRDs/Cluster/network-providers, "IPAM".
     "NET024" "address-given-twice" Net,
     needs: [
-        Discovery, CephClusters, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, OsdDump, FsDump, Objects,
+        Discovery, CephClusters, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, OsdDump, FsDump, IpPools, Objects,
     ],
     breaks: StorageNetwork,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let networks = multus_networks(facts)?;
-    let (osds, filesystems) = both(facts.osd_dump(), facts.fs_dump().settled())?;
-    let suspects = shared(&osds.osds, filesystems.ok());
-    if suspects.is_empty() {
-        return Ok(Answered::passed());
+    let ((osds, filesystems), (rows, books)) = both(
+        both(facts.osd_dump(), facts.fs_dump().settled()),
+        both(daemon_rows(facts), optional(books(facts, &networks))),
+    )?;
+    let (suspects, books) = (shared(&osds.osds, filesystems.ok()), books.unwrap_or_default());
+    let unrecorded = unrecorded(&books, &rows);
+    // Their addresses may be recorded for others, which no map of Ceph shows if those are mons, mgrs or gateways.
+    let is_suspect =
+        |row: &&PodRow| is_among(row, &suspects) || (!unrecorded.is_empty() && !row.name.starts_with("rook-ceph-osd-"));
+    let others = rows
+        .iter()
+        .copied()
+        .filter(|row| row.is_well() && is_suspect(row) && !unrecorded.iter().any(|it| it.name == row.name));
+    let opened = facts.each(unrecorded.iter().copied().chain(others), |facts, row| facts.pod(&row.ns, &row.name))?;
+    let mut findings = Vec::new();
+    for network in networks.iter().filter(|network| network.ipam().kind != "host-local") {
+        let (own, doubles) = (
+            Vec::from_iter(books.iter().filter(|it| it.network.selection == network.selection)),
+            doubles(network, &opened.seen),
+        );
+        findings.extend(doubles.iter().map(|(address, pods)| duplicate(network, &own, *address, pods, &osds.osds)));
+        let pods =
+            opened.seen.iter().filter(|(row, pod)| unrecorded.iter().any(|it| it.name == row.name) && pod.is_ready());
+        findings.extend(without_record(network, &own, pods.map(|(_, pod)| *pod), &doubles));
     }
-    let rows = daemon_rows(facts)?;
-    let is_suspect = |row: &&PodRow| row.is_well() && is_among(row, &suspects);
-    let opened = facts.each(rows.into_iter().filter(is_suspect), |facts, row| facts.pod(&row.ns, &row.name))?;
-    let findings = networks.iter().filter(|network| network.ipam().kind != "host-local").flat_map(|network| {
-        doubles(network, &opened.seen).into_iter().map(move |(address, pods)| finding(network, address, &pods))
-    });
-    Ok(Answered::judged(findings.collect()).blind(opened.blind))
+    Ok(Answered::judged(findings).blind(opened.blind))
+}
+
+/// The daemons that run on a network of whereabouts, whose pool does not name them. The pool may be older than a new pod.
+fn unrecorded<'r>(books: &[Book<'_>], rows: &[&'r PodRow]) -> Vec<&'r PodRow> {
+    let named = BTreeSet::from_iter(books.iter().flat_map(|book| {
+        book.pool.allocated().filter_map(move |(.., it)| Some((&book.network.selection, it.podref.split_once('/')?.1)))
+    }));
+    let lacks = |row: &PodRow| {
+        books.iter().any(|it| it.network.carries(row) && !named.contains(&(&it.network.selection, &*row.name)))
+    };
+    rows.iter()
+        .copied()
+        .filter(|row| row.is_well() && !row.has_started_within(time::FIRST_RETRIES) && lacks(row))
+        .collect()
 }
 
 /// How the pods of daemons begin that share an address in Ceph's maps: `rook-ceph-osd-1-`.
@@ -106,31 +132,4 @@ pub(super) fn doubles<'p>(network: &StorageNetwork<'_>, pods: &[(&PodRow, &'p Po
     }
     owners.retain(|_, pods| pods.len() > 1);
     owners
-}
-
-fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Finding {
-    let full = network.name();
-    let who = |pod: &&Pod| say!("{} on {}", pod.metadata.name, pod.spec.node_name);
-    let summary = say!(
-        "two pods have the same address {} in the {} network {}: {}",
-        address,
-        network.role,
-        full,
-        clauses(pods.iter().map(who))
-    );
-    let is_osd = |pod: &&&Pod| pod.metadata.name.starts_with("rook-ceph-osd-");
-    let remedy = Remedy::proved(say!(
-        "delete one of the pods so that it gets a new address (an OSD only if none of the others can be deleted). Then upgrade whereabouts: before 0.6, its ip-reconciler frees the addresses of pods that are still starting. Until then, suspend the ip-reconciler CronJob"
-    )).steps(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
-    let suspend =
-        Mutation::patch(Object::new("cronjob", "kube-system", "ip-reconciler"), json!({"spec": {"suspend": true}}));
-    let remedy = remedy.step(Command::from(suspend).when("with whereabouts before 0.6, until it is upgraded"));
-    let status =
-        pods.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));
-    network
-        .finding(Severity::Critical, summary, remedy)
-        .detail(address.to_string())
-        .at(pods.iter().filter_map(|pod| daemon_place(pod)))
-        .at(pods.iter().map(|pod| Place::node(&pod.spec.node_name)))
-        .evidence(status)
 }

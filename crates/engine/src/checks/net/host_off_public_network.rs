@@ -8,10 +8,12 @@ use crate::checks::csi::mount_failing::{Failing, failing_mounts};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::names::{grouped, list};
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::cluster::net::overlap;
 use crate::cure::csi_errors::Cause;
 use crate::cure::net::edit_nad;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
+use crate::hop::host::{Host, Hosts, hosts};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Event;
 use crate::objects::multus::{NetworkAttachment, Plugin};
@@ -26,7 +28,7 @@ check! {
     /// Nodes where Ceph volume mounts hang although Ceph is serving and the node plugin is healthy, while the public
     /// network is a NAD and the node plugins use the host network. A warning if the NAD's configuration has neither the
     /// node's address in its subnets nor any route, so that the OSDs' replies do not leave through it; otherwise only a
-    /// hint: the host's addresses and routes cannot be seen from the API.
+    /// hint: it is not reported if an inspected node has a route into that network.
     ///
     /// # Why it matters
     /// Volumes are mounted from the host network, not from a pod with the NAD. The monitors are reachable there, at
@@ -75,10 +77,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         rows.iter().any(|row| row.node == node && !row.is_well() && on_host.iter().any(|plugin| plugin.owns(row)))
     };
     let found = hanging.iter().filter_map(|(name, group)| {
-        let node = nodes.iter().find(|node| node.name == *name && node.is_ready() && !plugin_is_unhealthy(name))?;
-        Some(finding(public, nad, node, group))
+        Some((nodes.iter().find(|node| node.name == *name && node.is_ready() && !plugin_is_unhealthy(name))?, group))
     });
-    Ok(Answered::judged(found.collect()).blind(mounts.blind))
+    let subnets = nad.ipam().subnets();
+    let read = facts.each(found, |facts, (node, _)| hosts(facts, &node.name, None))?;
+    // If a node has a way there and back, the NAD is not at fault. NET027 compares the others with that one.
+    let back =
+        Vec::from_iter(nad.ipam().routes.iter().filter_map(|it| it.dst.parse().ok()).chain(subnets.iter().copied()));
+    let has_route = |host: Host<'_>| {
+        let routes = host.seen.routing.iter().flatten().filter(|route| subnets.iter().any(|it| overlap(it, &route.to)));
+        let mut sources = routes.filter_map(|it| host.seen.link(&it.device)).flat_map(|it| &it.addresses);
+        sources.any(|source| back.iter().any(|it: &IpNet| it.contains(&source.addr())))
+    };
+    let unrouted = read.seen.iter().filter(|(_, hosts)| !hosts.iter().flat_map(Hosts::all).any(has_route));
+    Ok(Answered::judged(unrouted.map(|((node, group), _)| finding(public, nad, node, group)).collect())
+        .blind(mounts.blind))
 }
 
 /// Whether nothing within Ceph keeps a mount waiting.

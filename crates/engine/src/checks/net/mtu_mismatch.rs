@@ -1,3 +1,5 @@
+mod above_master;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
@@ -22,12 +24,13 @@ use crate::say;
 
 check! {
     /// # What it finds
-    /// OSD pods or NADs on the same network have different MTUs.
+    /// OSD pods or NADs on the same network have different MTUs, or a NAD has a larger one than its master.
     ///
     /// # What it looks at
     /// While heartbeats are slow or requests hang: the MTU that OSD pods on different nodes have on the same network,
     /// as reported in network-status (plugins for CNI 1.1 and later). And at all times, NADs with a different `mtu` on
     /// the same interface and the same addresses as a storage network. The public and cluster networks may differ.
+    /// For a pod that macvlan refuses with `invalid MTU`, the MTU of the master on its node and on three others.
     ///
     /// # Why it matters
     /// Small packets get through everywhere, so pings and monitors are fine; full-size ones are dropped where the MTU
@@ -46,7 +49,7 @@ check! {
     /// # References
     /// Ceph: `osd_heartbeat_min_size`, health codes OSD_SLOW_PING_TIME_*; containernetworking/plugins: macvlan, `mtu`.
     "NET021" "mtu-mismatch" Net,
-    needs: [Discovery, CephClusters, NetworkAttachments, CephHealth, OsdPods, Objects],
+    needs: [Discovery, CephClusters, NetworkAttachments, CephHealth, OsdPods, SandboxEvents, Objects],
     breaks: StorageNetwork,
 }
 
@@ -57,6 +60,11 @@ const SIGNS: &[&str] = &["OSD_SLOW_PING_TIME_FRONT", "OSD_SLOW_PING_TIME_BACK", 
 type Sizes<'s> = BTreeMap<u64, Vec<&'s Pod>>;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let (refused, blind) = above_master::findings(facts)?;
+    if refused.is_empty() { Ok(differing(facts)?.blind(blind)) } else { Ok(Answered::judged(refused).blind(blind)) }
+}
+
+fn differing(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let networks = multus_networks(facts)?;
     let (health, attachments) = both(facts.ceph_health(), facts.network_attachments())?;
     let suspicious = SIGNS.iter().find_map(|code| health.raised(code));

@@ -1,6 +1,5 @@
 use std::net::IpAddr;
 
-use super::address_leak::whereabouts::{Book, books};
 use super::nad_default_route::default_route::repair;
 use super::{multus_networks, nad_default_route};
 use crate::check;
@@ -9,6 +8,7 @@ use crate::cluster::names::list;
 use crate::cluster::net::daemon_rows;
 use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Settled, both, known};
+use crate::hop::records::{Book, books};
 use crate::objects::multus::{Plugin, has_way_out};
 use crate::say;
 
@@ -100,7 +100,10 @@ fn handed_out(plugin: &Plugin) -> Vec<&str> {
 
 /// Whereabouts may have given the gateway to a pod already, or will one day.
 fn given(network: &StorageNetwork<'_>, gateway: &str, books: &[Book<'_>]) -> Finding {
-    let all = books.iter().filter(|book| book.network.selection == network.selection).flat_map(Book::given);
+    let all = books
+        .iter()
+        .filter(|book| book.network.selection == network.selection)
+        .flat_map(|book| book.pool.allocated().filter(|(address, ..)| book.span.holds(*address)));
     let owner = all.filter(|(address, ..)| gateway.parse() == Ok(*address)).map(|(.., it)| it.podref.as_str()).next();
     let (role, name) = (network.role, network.name());
     let severity = if owner.is_some() { Severity::Warning } else { Severity::Info };

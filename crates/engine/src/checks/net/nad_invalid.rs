@@ -5,6 +5,7 @@ use super::multus_networks;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
 use crate::cluster::net::networks::StorageNetwork;
+use crate::cure::net::last_applied;
 use crate::facts::{Facts, Gap, Settled, known};
 use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;
@@ -133,7 +134,16 @@ fn mode_fault(kind: &str, mode: &str) -> Option<Fault> {
 }
 
 fn finding(network: &StorageNetwork<'_>, (what, fix): Fault) -> Finding {
-    let remedy = network.changed(Remedy::guided(say!("{}; stuck pods retry automatically", fix)), None);
+    let applied = network.attachment.and_then(last_applied).filter(|it| fault(it).is_none());
+    let remedy = match &applied {
+        Some(_) => {
+            Remedy::proved(say!("restore the configuration that was last applied; stuck pods retry automatically"))
+        }
+        None => Remedy::guided(say!("{}; stuck pods retry automatically", fix)),
+    };
+    let mut remedy = network.changed(remedy, applied.as_ref().map(|it| it.spec.config.trim()));
+    let patch = remedy.steps.pop_if(|_| applied.is_some()).map(|it| it.when("if no other edit since then has to stay"));
+    let remedy = remedy.steps(patch);
     let summary = say!("the {} network {} cannot be used: {}", network.role, network.name(), what);
     network.finding(Severity::Critical, summary, remedy).evidence([network.quoted()])
 }

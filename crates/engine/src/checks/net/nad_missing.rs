@@ -6,8 +6,10 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::names::some_of;
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::cluster::net::networks::storage_networks;
+use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::findings::sandbox::{Blame, failures, missing_nad};
+use crate::hop::attachment::in_use;
 use crate::lang::phrase;
 use crate::objects::kube::Event;
 use crate::objects::multus::{NetworkAttachment, Selection, selections};
@@ -32,7 +34,7 @@ check! {
     /// jsonpath='{.spec.network.selectors}'`. A name without a namespace refers to the CephCluster's own.
     ///
     /// # Fix
-    /// Create the NAD, or correct the selector. A running cluster's networks are not changed by a selector:
+    /// Create the NAD, or correct the selector. While OSDs run on a deleted one, `fix` takes it from the cache of thick Multus. A running cluster's networks are not changed by a selector:
     /// daemons keep their addresses until they restart.
     ///
     /// # References
@@ -64,7 +66,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let severity = if ours { Severity::Critical } else { Severity::Warning };
         missing(severity, &selection, who, attachments).evidence([Evidence::event(event)])
     }));
-    Ok(Answered::judged(findings).blind(failures.blind))
+    let findings = facts.each(findings, |facts, it| restored(facts, it))?.seen;
+    Ok(Answered::judged(findings.into_iter().map(|(own, restored)| restored.unwrap_or(own)).collect())
+        .blind(failures.blind))
+}
+
+/// With the NAD as the OSDs that still run have got it.
+fn restored(facts: &Facts<'_>, finding: &Finding) -> Result<Option<Finding>, Gap> {
+    let ObjectRef { api_version, kind, namespace: ns, name, .. } = &finding.objects[0];
+    let networks = optional(storage_networks(facts))?.unwrap_or_default();
+    let Some(network) = networks.iter().find(|it| it.object() == finding.objects[0]) else { return Ok(None) };
+    let Some(config) = in_use(facts, &network.selection)? else { return Ok(None) };
+    let whole = json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": ns}, "spec": {"config": config}});
+    let remedy =
+        Remedy::proved(say!("create NAD {} with the configuration that the running OSDs have got", network.name()))
+            .step(Mutation::Create(Object::new("net-attach-def", ns, name), whole).into());
+    Ok(Some(Finding { remedy, ..finding.clone() }.evidence([network.config("in the cache of Multus", config)])))
 }
 
 fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[NetworkAttachment]) -> Option<Finding> {

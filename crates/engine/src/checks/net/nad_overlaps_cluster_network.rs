@@ -1,4 +1,4 @@
-mod own_networks;
+pub(crate) mod own_networks;
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

@@ -1,19 +1,18 @@
 mod holders;
+mod wider;
 
 use std::collections::BTreeMap;
 
 use self::holders::{Idle, idle};
-use super::address_leak::whereabouts::{Book, books};
+use self::wider::{in_use, widen};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::net::daemon_rows;
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
-use crate::cure::net::change_nad;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::findings::sandbox::{Blame, Failure, attachments, failures};
-use crate::json_text::{Part, replaced};
+use crate::hop::records::{Book, books};
 use crate::objects::multus::NetworkAttachment;
-use crate::objects::multus::{Ipam, step};
 use crate::{plural, say};
 
 check! {
@@ -36,7 +35,7 @@ check! {
     /// the NAD; for host-local, the files under `/var/lib/cni/networks/<network>` on the node.
     ///
     /// # Fix
-    /// Release the addresses of pods that are gone (NET015), or widen the range within its subnet: running daemons keep
+    /// Release the addresses of pods that are gone (NET015), or widen the range within its subnet, up to the next address of a node or another NAD: running daemons keep
     /// their addresses. For host-local, delete the files on the node for containers that no longer exist.
     ///
     /// # References
@@ -51,7 +50,6 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let cluster = facts.cluster()?;
     let (failures, attachments) = both(failures(facts), attachments(facts))?;
     let mut gaps = failures.blind;
     let networks = if attachments.is_empty() { Vec::new() } else { storage_networks(facts)? };
@@ -74,11 +72,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let is_storage = networks.iter().any(|it| it.name() == key);
         let idle = shared.map_or(Ok(None), |nad| idle(facts, nad, &waiting, !is_storage)).settled()?;
         let idle = known(idle, &mut gaps).flatten();
-        told.extend(failing(cluster, all, network, idle).map(|finding| (key, finding)));
+        told.extend(failing(facts, all, network, idle)?.map(|finding| (key, finding)));
     }
     for book in books {
         let full = book.network.name();
-        let known = told.remove(&full).or_else(|| book.is_full().then(|| full_pool(&book)));
+        let known = match told.remove(&full) {
+            None if book.is_full() => Some(full_pool(facts, &book)?),
+            known => known,
+        };
         if let Some(finding) = known {
             told.insert(full, finding.evidence([book.counted(), needed(facts, book.network)?]));
         }
@@ -88,17 +89,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// Pods that got no address.
 fn failing(
-    cluster: &Cluster,
+    facts: &Facts<'_>,
     all: Vec<Failure<'_>>,
     network: Option<&NetworkAttachment>,
     idle: Option<Idle>,
-) -> Option<Finding> {
+) -> Result<Option<Finding>, Gap> {
     let nodes: Vec<Place> = all.iter().map(|it| Place::node(&it.node)).collect();
-    let failure = all.into_iter().reduce(|mut one, more| {
-        one.events.extend(more.events);
-        one.pods.extend(more.pods);
-        one
-    })?;
+    let (cluster, Some(failure)) = (facts.cluster()?, Failure::merged(all)) else { return Ok(None) };
     let place = network.map(|nad| Place::Network(nad.full_name()));
     let finding = if failure.blame == Blame::PoolExhausted {
         let full = network.map_or_else(|| say!("a network"), |nad| say!("{}", nad.full_name()));
@@ -120,13 +117,15 @@ fn failing(
             }
             None => {
                 let summary = say!("the IP range of network {} has no free addresses: {} cannot start", full, victims);
-                failure.finding(cluster, object, summary, widen(network))
+                let (holders, remedy) = both(in_use(facts, network), widen(facts, network, &failure.node))?;
+                let summary = holders.into_iter().fold(summary, |summary, it| say!("{}; {}", summary, it));
+                failure.finding(cluster, object, summary, remedy)
             }
         }
     } else {
         on_a_node(cluster, &failure, network)
     };
-    Some(finding.at(nodes).at(place))
+    Ok(Some(finding.at(nodes).at(place)))
 }
 
 /// host-local counts on each node for itself.
@@ -144,14 +143,15 @@ fn on_a_node(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkA
 }
 
 /// Nothing hangs yet.
-fn full_pool(book: &Book<'_>) -> Finding {
+fn full_pool(facts: &Facts<'_>, book: &Book<'_>) -> Result<Finding, Gap> {
+    let node = facts.nodes()?.iter().find(|it| it.is_ready()).map_or("", |it| &it.name);
     let summary = say!(
         "the {} network {} has no free addresses: all {} are allocated, and the next new pod cannot start",
         book.network.role,
         book.network.name(),
         book.span.size()
     );
-    book.network.finding(Severity::Warning, summary, widen(book.network.attachment))
+    Ok(book.network.finding(Severity::Warning, summary, widen(facts, book.network.attachment, node)?))
 }
 
 /// How many addresses Ceph takes of a network.
@@ -166,30 +166,4 @@ fn release() -> Remedy {
     Remedy::proved(say!(
         "remove these allocations from the IPPool, along with their address reservations: the waiting pods then start automatically. If a patch fails, the allocation has changed: leave its reservation too. Every unclean node shutdown leaves such allocations behind, so also give the range some spare addresses (`range_end` in the NAD)"
     ))
-}
-
-fn widen(network: Option<&NetworkAttachment>) -> Remedy {
-    let config = network.and_then(|nad| with_open_end(&nad.spec.config));
-    let words = match config {
-        Some(_) => say!(
-            "free the allocations of pods that are gone, or raise range_end in the NAD, over addresses of its subnet that no host uses; stuck pods retry automatically, and running ones keep their addresses"
-        ),
-        None => say!(
-            "free the allocations of pods that are gone, or widen the NAD's range within its subnet; stuck pods retry automatically, and running ones keep their addresses"
-        ),
-    };
-    match network {
-        Some(nad) => change_nad(Remedy::proved(words), &nad.metadata.namespace, &nad.metadata.name, config.as_deref()),
-        None => Remedy::advice(words),
-    }
-}
-
-/// The configuration with a placeholder for `range_end`: only the network's owner knows which addresses are free.
-fn with_open_end(config: &str) -> Option<String> {
-    let root = Part::parse(config)?;
-    let ipam = root.get("ipam").or_else(|| root.get("plugins")?.parts.first()?.get("ipam"))?;
-    let end = ipam.get("range_end")?;
-    let [span] = <[_; 1]>::try_from(serde_json::from_str::<Ipam>(ipam.text(config)).ok()?.spans()).ok()?;
-    let has_room = step(span.last, 1)? < span.subnet.broadcast();
-    has_room.then(|| replaced(config, vec![(end.value.clone(), r#""<range_end>""#.to_owned())]))
 }

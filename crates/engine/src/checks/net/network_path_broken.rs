@@ -1,5 +1,7 @@
 mod external;
+mod hosts;
 mod path_remedies;
+mod subnets;
 mod waiting;
 
 use std::collections::BTreeSet;
@@ -8,23 +10,22 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::Value;
 
-use self::path_remedies::{OddLink, describe, measured, of_pod, restore_route};
+use self::hosts::of_host;
+use self::path_remedies::{describe, measured, of_pod, restore_route};
 use self::waiting::daemons::daemons;
 use self::waiting::{Waiting, waiting};
-use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::cluster::net::pod_cidrs;
-use crate::cluster::node::node_access;
-use crate::cluster::node::node_access::Access;
 use crate::cluster::rook::daemons::daemon_of;
 use crate::cluster::unread::is_skipped;
-use crate::facts::inspect::node::{Link, NodeOutput};
+use crate::facts::inspect::node::NodeOutput;
 use crate::facts::tables::PodRow;
-use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
+use crate::facts::{Fact, Facts, Gap, Why, both, kinds, optional};
 use crate::hop::connect::{Endpoint, Probed, probe};
 use crate::hop::faults::{Failure, Fault, Mechanism, faults};
+use crate::hop::host::links;
 use crate::hop::requester::{Requester, Role};
 use crate::objects::kube::Node;
 use crate::say;
@@ -42,6 +43,9 @@ check! {
     /// For a request that waits, whatever its error, it also connects from the pod that makes it: from the provisioner
     /// for a PVC, from the CSI node plugin for a mount, and from the operator for an OBC or a resource of Rook.
     /// In external mode, these pods connect to the mons, OSDs and MDS that Ceph reports as up.
+    ///
+    /// The interfaces, addresses, routes and OVN tunnels of a node whose connections fail are compared with those of three others.
+    /// With Kube-OVN, it also reads `private` and `acls` of the Subnets at both ends.
     ///
     /// # Why it matters
     /// A blocked port, a lost route or a wrong MTU looks like broken daemons. Restarting them does not help.
@@ -112,21 +116,20 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     if are_gone(facts, fault)? {
         return Ok(None);
     }
+    let node = fault.node;
+    if let Some(finding) = of_host(facts, fault)? {
+        return Ok(Some(placed(facts, fault, endpoints, finding)?));
+    }
+    if let Some(finding) = subnets::finding(facts, fault)? {
+        return Ok(Some(placed(facts, fault, endpoints, finding)?));
+    }
     if let Some(finding) = of_pod(fault) {
         return Ok(Some(finding));
     }
-    let node = fault.node;
-    let other = if first.from.node == node { first.to.node } else { first.from.node };
-    let odd = odd_link(facts, first.mechanism, node, other)?;
-    if odd.is_none()
-        && let Some(found) = missing_route(facts, fault, endpoints)?
-    {
+    if let Some(found) = missing_route(facts, fault, endpoints)? {
         return Ok(Some(placed(facts, fault, endpoints, found)?));
     }
-    let (summary, mut remedy) = describe(fault, first, odd.as_ref());
-    if first.to.network.is_some() && odd.as_ref().is_some_and(|odd| odd.here.mtu < odd.there.mtu) {
-        remedy = remedy.steps(recreate_pods(facts, node)?);
-    }
+    let (summary, remedy) = describe(fault, first);
     let remedy = remedy.steps(
         fault.target.map(|it| Command::reads("iptables-save").on(it).note("whether a rule there drops this source")),
     );
@@ -135,9 +138,8 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     let severity =
         if is_learned || first.mechanism == Mechanism::MtuDiffers { Severity::Warning } else { Severity::Critical };
     let finding = Finding::new(severity, ObjectRef::node(node), summary, remedy);
-    let finding = placed(facts, fault, endpoints, finding.evidence(odd.as_ref().map(|odd| odd.evidence(node, other))))?;
-    let is_guess = odd.is_none()
-        && (is_learned || first.mechanism == Mechanism::Unreachable || fault.peer.or(fault.target).is_some());
+    let finding = placed(facts, fault, endpoints, finding)?;
+    let is_guess = is_learned || first.mechanism == Mechanism::Unreachable || fault.peer.or(fault.target).is_some();
     Ok(Some(if is_guess { finding.inferred() } else { finding }))
 }
 
@@ -169,13 +171,6 @@ fn placed(
     let targets = endpoints.iter().filter(|it| nodes.contains(&it.node)).map(|it| it.daemon.clone());
     let finding = finding.at(pods.filter_map(daemon_of).chain(targets)).at(nodes.iter().copied().map(Place::node));
     Ok(finding.evidence(fault.failures.iter().take(3).map(measured)))
-}
-
-fn links<'s>(facts: &Facts<'s>, node: &str) -> Result<Option<&'s NodeOutput>, Gap> {
-    match node_access::find(facts, node, Access::is_on_host_network)? {
-        Some(access) => optional(facts.inspect(access.pod, &access.container.name, Inspection::Links)),
-        None => Ok(None),
-    }
 }
 
 /// A node that lacks the route to another node's pods, although the other node has one back.
@@ -214,28 +209,4 @@ fn static_route(
     Ok(range.zip(gateway).map(|(range, gateway)| {
         Command::changes(format!("ip route add {range} via {gateway}")).on(node).when("if the routes are static")
     }))
-}
-
-fn odd_link<'s>(facts: &Facts<'s>, mechanism: Mechanism, node: &str, peer: &str) -> Result<Option<OddLink<'s>>, Gap> {
-    let differs: fn(&Link, &Link) -> bool = match mechanism {
-        Mechanism::LinkDown | Mechanism::Unreachable => |here, there| here.is_down && !there.is_down,
-        Mechanism::LargePacketsDropped | Mechanism::MtuDiffers => |here, there| here.mtu != there.mtu && !here.is_down,
-        _ => return Ok(None),
-    };
-    let (Some(here), Some(there)) = both(links(facts, node), links(facts, peer))? else { return Ok(None) };
-    let pairs = here.links.iter().filter_map(|here| Some((here, there.links.iter().find(|it| it.name == here.name)?)));
-    let mut pairs: Vec<(&Link, &Link)> = pairs.filter(|(here, there)| differs(here, there)).collect();
-    // An interface on top of another one inherits its state, and usually has the longer name.
-    pairs.sort_by_key(|(here, _)| here.name.len());
-    Ok(pairs.split_first().map(|(&(here, there), others)| {
-        let alike = others.iter().filter(|(one, other)| (one.mtu, other.mtu) == (here.mtu, there.mtu));
-        OddLink { here, there, alike: alike.map(|(link, _)| *link).collect() }
-    }))
-}
-
-/// Recreates the node's Ceph pods: the interface of a pod shrinks with its parent, but does not grow with it.
-fn recreate_pods(facts: &Facts<'_>, node: &str) -> Result<Vec<Command>, Gap> {
-    let ((osds, mons), mgrs) = both(both(facts.osd_pods(), facts.mon_pods()), facts.mgr_pods())?;
-    let here = osds.iter().chain(mons).chain(mgrs).filter(|row| row.node == node && !row.is_replaced());
-    Ok(here.map(|row| Command::from(Mutation::Restart(Object::pod(&row.ns, &row.name))).after_that()).collect())
 }

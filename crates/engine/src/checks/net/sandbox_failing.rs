@@ -25,8 +25,8 @@ check! {
     ///
     /// # Fix
     /// The finding is usually nested under the check that covers its error. If it stands alone, the quoted plugin error
-    /// shows where to look. An exhausted range (NET009), an interface missing from the node (NET013) and a missing
-    /// plugin (NET014) are not reported again here.
+    /// shows where to look. An exhausted range (NET009), an interface missing from the node (NET013), a missing
+    /// plugin (NET014) and an MTU above that of the master (NET021) are not reported again here.
     ///
     /// # References
     /// Multus: docs/troubleshooting; containernetworking/plugins; Kube-OVN: FAQ.
@@ -47,7 +47,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// These errors are the whole fault: what another check says of them leaves nothing to add.
 fn is_reported_elsewhere(blame: Blame) -> bool {
-    matches!(blame, Blame::PoolExhausted | Blame::RangeExhausted | Blame::MasterMissing | Blame::PluginMissing)
+    use Blame::{MasterMissing, MtuAboveMaster, PluginMissing, PoolExhausted, RangeExhausted};
+    matches!(blame, PoolExhausted | RangeExhausted | MasterMissing | MtuAboveMaster | PluginMissing)
 }
 
 /// The node's Multus pod, if the error is that it is not serving or not authorized; a plugin's error is not its fault.

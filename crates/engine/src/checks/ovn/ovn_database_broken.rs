@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
+use super::database_nodes_disagree::misplaced;
 use super::ovn_central_down::faults;
 use super::{LogOf, leader_log, proof};
 use crate::check;
@@ -12,7 +13,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::cluster::net::networks::network;
 use crate::cluster::ovn::{central, central_object, namespace};
 use crate::cure::known::remedy_of;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both, optional};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
 use crate::objects::kube::{Event, Pod};
@@ -79,7 +80,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
     let starting =
         !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut gaps)?.is_empty();
-    let suspects: Vec<&Pod> = pods.iter().filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
+    // OVN016 reports those that have no database.
+    let misplaced = optional(misplaced(facts, pods))?.flatten().map(|it| it.pods).unwrap_or_default();
+    let is_member = |pod: &&Pod| !misplaced.iter().any(|it| std::ptr::eq(*it, *pod));
+    let suspects: Vec<&Pod> =
+        pods.iter().filter(is_member).filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
     let lost = leader.map(|(pod, log)| lost_ports::find(facts, pods, (ns, pod), log)).transpose();
     let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
     let (mut broken, unread) = broken;

@@ -1,3 +1,5 @@
+mod usage;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::net::networks::{StorageNetwork, network, storage_networks};
@@ -14,7 +16,8 @@ check! {
     ///
     /// # What it looks at
     /// The counts in the status of Kube-OVN's Subnets (`v4availableIPs`, `v6availableIPs`): those that have no free
-    /// address, and the pods stuck with `no address allocated to pod` that would get their address from them.
+    /// address, and the pods stuck with `no address allocated to pod` that would get their address from them. The
+    /// pods of all namespaces show who holds the addresses, and how many no pod has.
     ///
     /// # Why it matters
     /// A new pod gets no address, and stays in ContainerCreating until another releases one. Running pods keep theirs,
@@ -26,9 +29,10 @@ check! {
     /// `NoAvailableAddress`.
     ///
     /// # Fix
-    /// Give the namespace another Subnet, remove addresses from `excludeIps`, or scale down the workload that holds the
-    /// addresses. A range cannot be enlarged under running pods: they must all be recreated. Do not delete IP objects:
-    /// the address of a running pod would be assigned twice, and kube-ovn-controller collects those of deleted pods.
+    /// Take addresses out of `excludeIps`, widen `cidrBlock` with the same first address, give the namespace another
+    /// Subnet, or scale down the workload that holds the addresses. Running pods keep their old mask, and reach the
+    /// new addresses through the gateway. Do not delete IP objects: the address of a running pod would be assigned
+    /// twice, and kube-ovn-controller collects those of deleted pods.
     ///
     /// # References
     /// Kube-OVN: user guide, "Subnet"; pkg/ipam (NoAvailableAddress); kube-ovn #5910 (counts that stay at 0).
@@ -68,7 +72,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if let (true, Some(unknown)) = (waiting.is_empty(), failures.blind.first()) {
             return Err(Gap::Unknown(unknown.clone()));
         }
-        Ok(finding(facts.cluster()?, subnet, &waiting, &networks))
+        let finding = finding(facts.cluster()?, subnet, &waiting, &networks);
+        if finding.severity == Severity::Info { Ok(finding) } else { usage::explain(&facts.fresh(), subnet, finding) }
     });
     Ok(Answered::judged(findings.collect::<Result<_, _>>()?))
 }

@@ -1,5 +1,6 @@
 //! The role a permission belongs in: one the account has, or else the one its product creates for it.
 
+use crate::action::NETWORK_ROLES;
 use crate::cluster::kube::refusal::Refusal;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{ClusterRoleBinding, RoleBinding, RoleRef, Subject};
@@ -11,11 +12,6 @@ const OF_PRODUCTS: &[(&str, &str, &str)] = &[
     ("rook-csi-rbd-plugin-sa", "rbd-csi-nodeplugin", ""),
     ("rook-csi-cephfs-plugin-sa", "cephfs-csi-nodeplugin", ""),
     ("rook-ceph-system", "rook-ceph-global", "rook-ceph-system"),
-    ("ovn", "system:ovn", ""),
-    ("ovn-ovs", "system:ovn-ovs", ""),
-    ("kube-ovn-cni", "system:kube-ovn-cni", ""),
-    ("multus", "multus", ""),
-    ("whereabouts", "whereabouts-cni", ""),
 ];
 
 /// A role that lacks a rule.
@@ -30,7 +26,8 @@ pub(super) struct Role {
 /// None where several might be meant, or none is known.
 pub(super) fn lacking(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<Role>, Gap> {
     let known = OF_PRODUCTS.iter().find(|(account, ..)| *account == refusal.account);
-    let (everywhere, here) = known.map_or(("", ""), |(_, everywhere, here)| (*everywhere, *here));
+    let of_network = NETWORK_ROLES.iter().find(|(account, _)| *account == refusal.account).map_or("", |(_, role)| role);
+    let (everywhere, here) = known.map_or((of_network, ""), |(_, everywhere, here)| (*everywhere, *here));
     if let Some(ns) = refusal.place {
         let bindings = facts.list::<RoleBinding>(Some(ns), Select::all()).settled()?.unwrap_or_default();
         let bound = bound(refusal, bindings.iter().map(|it| (&it.subjects[..], &it.role_ref)));

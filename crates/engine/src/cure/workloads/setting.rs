@@ -34,6 +34,9 @@ pub(crate) enum Field<'f> {
     PriorityClass,
     KubeletDirectory,
     FsGroupPolicy,
+    /// Those of all containers. Only a Driver sets this and the next.
+    ExtraArgs,
+    MetricsPort,
 }
 
 pub(crate) struct Setting {
@@ -200,6 +203,8 @@ fn in_driver(facts: &Facts<'_>, ns: &str, section: &str, field: Field<'_>, at: A
         Field::PriorityClass => (&[section, "priorityClassName"], &[]),
         Field::KubeletDirectory => (&[section, "kubeletDirPath"], &[]),
         Field::FsGroupPolicy => (&["fsGroupPolicy"], &[]),
+        Field::ExtraArgs => (&[section, "containerExtraArgs"], &[]),
+        Field::MetricsPort => (&["liveness"], &["metricsPort"]),
         Field::NodeSelector | Field::Image(_) => return Ok(None),
     };
     let own = at(&[&["spec"], path, below].concat());
@@ -260,7 +265,11 @@ fn in_cluster(workload: &Workload<'_>, spec: &Value, field: Field<'_>, at: At<'_
         Field::NodeAffinity => of_placement("nodeAffinity"),
         Field::Tolerations => of_placement("tolerations"),
         Field::PriorityClass => [priority, "all"].map(|key| at(&["spec", "priorityClassNames", key])).into(),
-        Field::NodeSelector | Field::KubeletDirectory | Field::FsGroupPolicy => Vec::new(),
+        Field::NodeSelector
+        | Field::KubeletDirectory
+        | Field::FsGroupPolicy
+        | Field::ExtraArgs
+        | Field::MetricsPort => Vec::new(),
     }
 }
 
@@ -304,7 +313,7 @@ fn in_operator_config(workload: &Workload<'_>, word: &str, field: Field<'_>, at:
         }],
         Field::KubeletDirectory => vec![at(&["data", "ROOK_CSI_KUBELET_DIR_PATH"])],
         Field::FsGroupPolicy => vec![at(&["data", &format!("CSI_{family}_FSGROUPPOLICY")])],
-        Field::NodeSelector => Vec::new(),
+        Field::NodeSelector | Field::ExtraArgs | Field::MetricsPort => Vec::new(),
     }
 }
 
@@ -326,7 +335,7 @@ fn in_workload(workload: &Workload<'_>, field: Field<'_>, at: At<'_>) -> Option<
         Field::NodeSelector => Some(below(&["nodeSelector"])),
         Field::Tolerations => Some(below(&["tolerations"])),
         Field::PriorityClass => Some(below(&["priorityClassName"])),
-        Field::KubeletDirectory | Field::FsGroupPolicy => None,
+        Field::KubeletDirectory | Field::FsGroupPolicy | Field::ExtraArgs | Field::MetricsPort => None,
     }
 }
 

@@ -5,7 +5,9 @@ use crate::action::{Mutation, Object};
 use crate::check::Remedy;
 use crate::cluster::net::multus::multus_pods;
 use crate::cluster::node::node_access::Access;
+use crate::cure::net::free_port;
 use crate::facts::{Gap, Inspection};
+use crate::hop::port::owner;
 use crate::say;
 use crate::shell::Command;
 
@@ -88,23 +90,12 @@ pub(super) fn listener(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     if pods.seen.iter().any(|(_, pod)| !pod.spec.host_network) {
         return Ok(Inspected::default());
     }
-    node.read(
-        |access| access.is_on_host_network().then_some(Inspection::Listeners),
-        |output, _| {
-            let process = output.listener(port)?.process;
-            let holder =
-                process.as_ref().map_or_else(|| say!("another process"), |(pid, name)| say!("{} (PID {})", name, pid));
-            proved(
-                "port-held-on-node",
-                say!("{} listens on port {} on {}", holder, port, node.name),
-                Remedy::proved(say!(
-                    "move one of the two to another port; the pod then starts on its own. The process may belong to another pod, such as a CSI plugin, and stopping it would break that one: its cgroup shows whose it is"
-                ))
-                .step(Command::reads(format!("ss -ltnpe 'sport = :{port}'")).on(node.name)),
-                node.evidence("/proc/net/tcp", format!("LISTEN on port {port}")),
-            )
-        },
-    )
+    let Some(owner) = owner(node.facts, node.name, port)? else {
+        let by_hand = vec![Command::reads(Inspection::Listeners.by_hand()).on(node.name)];
+        return Ok(Inspected { by_hand, ..Inspected::default() });
+    };
+    let cause = say!("{} listens on port {} on {}", owner.name(), port, node.name);
+    Ok(proved("port-held-on-node", cause, free_port(&owner), owner.evidence()).unwrap_or_default())
 }
 
 /// The port in `listen tcp :9070: bind: …` or `unable to bind to v2:10.0.0.1:3300/0: …`.

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ipnet::IpNet;
 
-use crate::facts::redact::keys;
+use super::links::{Link, Parent, Route};
+use crate::facts::redact::{keys, keys_within};
 
 /// Kernel messages older than this many seconds are dropped.
 const RECENT: f64 = 900.0;
@@ -14,11 +15,17 @@ const RECENT: f64 = 900.0;
 pub struct NodeOutput {
     pub links: Vec<Link>,
     pub routes: Vec<IpNet>,
+    /// `None` unless the kernel was asked. Then the links lack their parents and addresses too.
+    pub routing: Option<Vec<Route>>,
+    /// The `external_ids` of Open vSwitch that OVN's tunnels depend on.
+    pub tunnel: BTreeMap<String, String>,
     pub disks: Vec<Disk>,
     pub space: Option<Space>,
     /// Each file in name order, and whether it mentions Multus. `None` if the directory could not be listed.
     pub cni_configuration: Option<Vec<(String, bool)>>,
     pub cni_binaries: BTreeSet<String>,
+    /// The name of a pod, and the CNI configuration of one of its interfaces.
+    pub attached: Vec<(String, String)>,
     pub modules: BTreeSet<String>,
     pub clients: Vec<Client>,
     pub kernel: Vec<String>,
@@ -32,16 +39,11 @@ pub struct NodeOutput {
     ports: BTreeMap<u16, u64>,
     /// Processes by socket inode.
     sockets: BTreeMap<u64, (u32, String)>,
+    cgroups: BTreeMap<u32, String>,
+    read_routes: Vec<Route>,
     clock: Option<i64>,
     api_clock: Option<i64>,
     uptime: Option<f64>,
-}
-
-#[derive(Clone, Debug)]
-pub struct Link {
-    pub name: String,
-    pub mtu: u64,
-    pub is_down: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -90,6 +92,8 @@ pub struct Client {
 pub struct Listener {
     /// Its PID and name, if the pod sees it.
     pub process: Option<(u32, String)>,
+    /// A line of the process's `/proc/PID/cgroup`.
+    pub cgroup: Option<String>,
 }
 
 impl NodeOutput {
@@ -99,7 +103,7 @@ impl NodeOutput {
         let mut output = Self::default();
         for line in text.lines() {
             // A line that does not parse is a value that the node did not give.
-            let _ = output.add(&keys(line));
+            let _ = output.add(&if line.starts_with("attached ") { keys_within(line, line.len()) } else { keys(line) });
         }
         output.cni_configuration.iter_mut().for_each(|files| files.sort());
         Ok(output)
@@ -114,8 +118,23 @@ impl NodeOutput {
         let number = |word: &str| word.parse::<u64>().ok();
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["link", name, mtu, state] => {
-                self.links.push(Link { name: name.into(), mtu: number(mtu)?, is_down: state.ends_with("down") });
+                let (mtu, is_down) = (number(mtu)?, state.ends_with("down"));
+                self.links.push(Link { name: name.into(), mtu, is_down, parent: None, addresses: Vec::new() });
             }
+            ["child", name, parent, kind, mode] => {
+                self.link_mut(name)?.parent =
+                    Some(Parent { name: parent.into(), kind: kind.into(), mode: mode.into() });
+            }
+            ["address", name, address] => self.link_mut(name)?.addresses.push(address.parse().ok()?),
+            ["via", to, gateway, device] => self.read_routes.push(Route {
+                to: to.parse().ok()?,
+                gateway: gateway.parse().ok(),
+                device: device.into(),
+                is_of_address: gateway == "kernel",
+            }),
+            ["netlink"] => self.routing = Some(std::mem::take(&mut self.read_routes)),
+            ["tunnel", key, value] => drop(self.tunnel.insert(key.into(), value.trim_matches('"').into())),
+            ["cgroup", pid, line] => drop(self.cgroups.insert(pid.parse().ok()?, line.into())),
             ["route", destination, mask] => {
                 let address = |hex| Some(u32::from_str_radix(hex, 16).ok()?.to_le_bytes().into());
                 self.routes.push(IpNet::with_netmask(address(destination)?, address(mask)?).ok()?);
@@ -134,13 +153,14 @@ impl NodeOutput {
             ["dmesg"] => self.has_kernel_log = true,
             ["listed"] => self.cni_configuration = Some(Vec::new()),
             ["conf", name, mentions] => self.cni_configuration.as_mut()?.push((name.into(), number(mentions)? > 0)),
+            ["attached", pod, ref config @ ..] => self.attached.push((pod.into(), config.join(" "))),
             ["bin", name] => drop(self.cni_binaries.insert(name.into())),
             ["module", name] => drop(self.modules.insert(name.into())),
             ["client", name, blocklisted, pending] => {
                 let is_blocklisted = number(blocklisted)? > 0;
                 self.clients.push(Client { name: name.into(), is_blocklisted, pending: number(pending)? });
             }
-            ["listen", port, inode] => drop(self.ports.insert(port.parse().ok()?, number(inode)?)),
+            ["listen", port, inode, ..] => drop(self.ports.insert(port.parse().ok()?, number(inode)?)),
             ["socket", inode, pid, name, ..] => {
                 drop(self.sockets.insert(number(inode)?, (pid.parse().ok()?, name.into())))
             }
@@ -150,6 +170,14 @@ impl NodeOutput {
             _ => {}
         }
         Some(())
+    }
+
+    fn link_mut(&mut self, name: &str) -> Option<&mut Link> {
+        self.links.iter_mut().find(|it| it.name == name)
+    }
+
+    pub fn link(&self, name: &str) -> Option<&Link> {
+        self.links.iter().find(|it| it.name == name)
     }
 
     /// Whether a device has partitions, a partition table, or a holder such as LVM or multipath.
@@ -166,7 +194,8 @@ impl NodeOutput {
     }
 
     pub fn listener(&self, port: u16) -> Option<Listener> {
-        Some(Listener { process: self.sockets.get(self.ports.get(&port)?).cloned() })
+        let process = self.sockets.get(self.ports.get(&port)?).cloned();
+        Some(Listener { cgroup: process.as_ref().and_then(|(pid, _)| self.cgroups.get(pid)).cloned(), process })
     }
 
     /// Seconds by which the node's clock is ahead of the API server's; accurate to about two.

@@ -138,6 +138,8 @@ pub fn lies_in(path: &str, directory: &str) -> bool {
 pub struct PodSpec {
     pub node_name: String,
     pub host_network: bool,
+    #[serde(rename = "hostPID")]
+    pub host_pid: bool,
     pub dns_policy: String,
     pub containers: Vec<Container>,
     pub init_containers: Vec<Container>,
@@ -326,6 +328,8 @@ pub struct PodStatus {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct ContainerStatus {
+    #[serde(rename = "containerID")]
+    pub container_id: String,
     pub name: String,
     pub ready: bool,
     pub started: bool,

@@ -2,7 +2,8 @@ use super::*;
 
 action! {
     /// Deletes an object that a check has proved to be left over: a webhook configuration whose Service is gone, the
-    /// reservation of a leaked address, Rook's Job that detects the Ceph version, or a prepare Job whose pod cannot start. No fact can name this action.
+    /// reservation of a leaked address, Rook's Job that detects the Ceph version, a prepare Job whose pod cannot start, or a pod of ovn-central on a node
+    /// that is no member. No fact can name this action.
     ///
     /// **Reach.** Requests no longer pass the webhook. The address can be assigned again. Rook creates the Job again.
     ///
@@ -15,6 +16,7 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Delete(Object { kind, name, .. }) = write else { return None };
     let is_leftover = matches!(kind, Kind::ValidatingWebhook | Kind::MutatingWebhook | Kind::IpReservation)
         || (*kind == Kind::Job && name.starts_with("rook-ceph") && name.ends_with("detect-version"));
+    let is_misplaced = *kind == Kind::Common(Resource::Pod) && name.starts_with("ovn-central-");
     let is_prepare = *kind == Kind::Job && name.starts_with("rook-ceph-osd-prepare-");
-    (is_leftover || is_prepare).then(|| Terms::applied(false))
+    (is_leftover || is_prepare || is_misplaced).then(|| Terms::applied(false))
 }

@@ -152,6 +152,12 @@ fn is_applied_to(object: &Object, path: &[String], is_rollback: bool) -> Option<
             let is_named = |names: &[&str]| names.iter().any(|it| object.name.starts_with(it));
             match role::of(&object.name) {
                 Role::Mon if key(3) == "tolerations" && !is_rollback => Some(false),
+                _ if ["ovn-central", "kube-ovn-controller"].contains(&&*object.name)
+                    && key(5) == "env"
+                    && !is_rollback =>
+                {
+                    Some(false)
+                }
                 _ if key(3) == "dnsPolicy" && !is_rollback => (object.name == OPERATOR).then_some(false),
                 _ if is_placement && !is_rollback => {
                     let is_operator = [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name);

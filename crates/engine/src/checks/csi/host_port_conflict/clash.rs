@@ -15,6 +15,7 @@ use crate::cure::commands::patch_driver;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::findings::about;
 use crate::hazard::Hazard;
+use crate::hop::port::Owner;
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Node, Taint, condition};
 use crate::products::version::Version;
@@ -28,6 +29,8 @@ pub struct Clash<'s> {
     pub port: u16,
     /// DaemonSets first, never empty. A single one lost its port to something that no template shows.
     pub listeners: Vec<Listener<'s>>,
+    /// What a single one has lost it to, if that was found on the node.
+    pub owner: Option<Owner<'s>>,
 }
 
 /// The impact of a clash, worst first.
@@ -127,7 +130,11 @@ impl Clash<'_> {
     pub fn names(&self) -> Listed {
         let mut names: Vec<Text> = self.listeners.iter().map(|listener| say!("{}", listener.object())).collect();
         if names.len() == 1 {
-            names.push(say!("something not visible in any DaemonSet or CSI Deployment"));
+            names.push(
+                self.owner
+                    .as_ref()
+                    .map_or_else(|| say!("something not visible in any DaemonSet or CSI Deployment"), Owner::name),
+            );
         }
         listed(names)
     }
@@ -171,7 +178,8 @@ impl Clash<'_> {
             .at(self.nodes().into_iter().map(Place::node))
             // One pod of each represents its siblings.
             .evidence(self.listeners.iter().filter_map(|listener| Some(listener.victims.first()?.evidence.clone())))
-            .evidence(self.listeners.iter().map(template));
+            .evidence(self.listeners.iter().map(template))
+            .evidence(self.owner.as_ref().map(Owner::evidence));
         Some(finding)
     }
 
@@ -253,6 +261,7 @@ fn takes(node: &Node, plugin: &Plugin<'_>) -> bool {
 fn loss(listener: &Listener<'_>) -> Loss {
     match listener.plugin {
         _ if listener.victims.is_empty() => Loss::Nothing,
+        _ if listener.container == "driver-registrar" => Loss::Mounts,
         _ if !listener.is_refused() => Loss::Sidecars,
         None => Loss::Pods,
         Some(plugin) if !plugin.is_controller() => Loss::Mounts,

@@ -10,10 +10,18 @@ use crate::cluster::kube::pods::meant_for;
 use crate::cluster::names::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
+use crate::hop::port::owner;
 use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, Template, condition};
 
 /// Flags of CSI sidecars whose value is, or ends in, a port. Metrics ports are declared nowhere else.
-const PORT_FLAGS: &[&str] = &["--controller-port", "--metricsport", "--csi-addons-address"];
+const PORT_FLAGS: &[&str] = &[
+    "--controller-port",
+    "--metricsport",
+    "--csi-addons-address",
+    "--http-endpoint",
+    "--metrics-address",
+    "--health-port",
+];
 const NO_FREE_PORT: &str = "didn't have free ports for the requested pod ports";
 /// Pods in these states run nothing, so they hold no port.
 const OVER: &[&str] = &["Completed", "Evicted", "NodePorts", "Error", "ContainerStatusUnknown"];
@@ -32,6 +40,8 @@ pub struct Listener<'s> {
     pub says: Vec<String>,
     /// The scheduler sees declared ports only.
     declared: bool,
+    /// `None` unless an argument names the address that it binds.
+    is_on_loopback: Option<bool>,
     pods: Vec<&'s PodRow>,
     pub victims: Vec<Victim<'s>>,
 }
@@ -67,7 +77,10 @@ pub fn clashes<'s>(facts: &Facts<'s>) -> Result<Clashes<'s>, Gap> {
     gaps.extend(find_refused(facts, &mut all)?);
     gaps.extend(find_unbound(facts, &mut all)?);
     let by_port = grouped(all.into_iter().map(|listener| (listener.port, listener)));
-    let clashes = by_port.into_iter().filter_map(|(port, listeners)| clash(port, listeners)).collect();
+    let mut clashes = Vec::from_iter(by_port.into_iter().filter_map(|(port, listeners)| clash(port, listeners)));
+    for clash in clashes.iter_mut().filter(|it| it.listeners.len() == 1) {
+        clash.owner = clash.nodes().first().map_or(Ok(None), |node| owner(facts, node, clash.port))?;
+    }
     Ok(Clashes { clashes, blind: gaps, taken })
 }
 
@@ -106,9 +119,9 @@ pub fn free(taken: &BTreeSet<u16>) -> impl Iterator<Item = u16> {
     (9071..=u16::MAX).filter(|port| !taken.contains(port) && !KNOWN.contains(port))
 }
 
-/// The ports of the host that pods of this Deployment take.
-pub fn host_ports(deployment: &Deployment) -> BTreeSet<u16> {
-    let all = listeners(kinds::DEPLOYMENT, &deployment.metadata, &deployment.spec.template);
+/// The ports of the host that pods of this template take.
+pub fn host_ports(metadata: &Meta, template: &Template) -> BTreeSet<u16> {
+    let all = listeners(kinds::DEPLOYMENT, metadata, template);
     all.into_iter().map(|listener| listener.port).collect()
 }
 
@@ -172,26 +185,47 @@ fn foreign<'s>(facts: &Facts<'s>, plugins: &[Plugin<'_>]) -> Result<Vec<Listener
 fn listeners<'s>(kind: Kind, metadata: &'s Meta, template: &'s Template) -> Vec<Listener<'s>> {
     let on_host = template.spec.host_network;
     let mut listeners: Vec<Listener<'s>> = Vec::new();
-    let mut add = |container: &'s str, port: u16, says: String, declared: bool| {
+    let mut add = |container: &'s str, port: u16, says: String, declared: bool, host: &str| {
+        let is_on_loopback =
+            (!["", "0.0.0.0", "[::]"].contains(&host)).then(|| ["127.0.0.1", "localhost", "[::1]"].contains(&host));
         if let Some(known) = listeners.iter_mut().find(|listener| listener.port == port) {
             known.says.push(says);
             known.declared |= declared;
             return;
         }
         let (plugin, is_ceph, pods, victims, says) = (None, false, Vec::new(), Vec::new(), vec![says]);
-        listeners.push(Listener { kind, metadata, plugin, is_ceph, container, port, says, declared, pods, victims });
+        listeners.push(Listener {
+            kind,
+            metadata,
+            plugin,
+            is_ceph,
+            container,
+            port,
+            says,
+            declared,
+            is_on_loopback,
+            pods,
+            victims,
+        });
     };
     for container in &template.spec.containers {
         for port in container.ports.iter().filter(|port| matches!(port.protocol.as_str(), "" | "TCP")) {
             match if on_host { port.container_port } else { port.host_port } {
                 0 => {}
-                number => add(&container.name, number, format!("containerPort {number}"), true),
+                number => add(&container.name, number, format!("containerPort {number}"), true, ""),
             }
         }
         for flag in PORT_FLAGS.iter().filter(|_| on_host) {
-            let number = container.flag(flag).and_then(|value| value.rsplit(':').next()?.parse().ok());
+            let number =
+                container.flag(flag).and_then(|value| value.rsplit(':').next()?.parse().ok()).filter(|it| *it > 0);
             if let Some(number) = number {
-                add(&container.name, number, format!("{flag}={number}"), false);
+                add(
+                    &container.name,
+                    number,
+                    format!("{flag}={number}"),
+                    false,
+                    container.flag(flag).and_then(|it| it.rsplit_once(':')).map_or("", |it| it.0),
+                );
             }
         }
     }
@@ -257,9 +291,14 @@ fn bind_error(facts: &Facts<'_>, listener: &Listener<'_>, row: &PodRow) -> Resul
 fn clash(port: u16, listeners: Vec<Listener<'_>>) -> Option<Clash<'_>> {
     let nodes: Vec<BTreeSet<&str>> = listeners.iter().map(Listener::nodes).collect();
     let refused: Vec<bool> = listeners.iter().map(Listener::is_refused).collect();
+    let are_apart = |one: &Listener<'_>, other: &Listener<'_>| {
+        one.is_on_loopback.zip(other.is_on_loopback).is_some_and(|(a, b)| a != b)
+    };
     let meets = |at: usize| {
         (0..nodes.len()).any(|other| {
-            other != at && (!nodes[at].is_disjoint(&nodes[other]) || (refused[other] && !nodes[at].is_empty()))
+            other != at
+                && !are_apart(&listeners[at], &listeners[other])
+                && (!nodes[at].is_disjoint(&nodes[other]) || (refused[other] && !nodes[at].is_empty()))
         })
     };
     let keep: Vec<bool> = (0..nodes.len()).map(|at| !listeners[at].victims.is_empty() || meets(at)).collect();
@@ -268,7 +307,7 @@ fn clash(port: u16, listeners: Vec<Listener<'_>>) -> Option<Clash<'_>> {
     listeners.sort_by_key(|listener| (listener.kind != kinds::DAEMON_SET, listener.full_name()));
     // Daemons of one cluster that keep each other off a node are the scheduler's matter: MON006, NODE008.
     let among_themselves = listeners.iter().all(|listener| listener.is_ceph);
-    (!listeners.is_empty() && !among_themselves).then_some(Clash { port, listeners })
+    (!listeners.is_empty() && !among_themselves).then_some(Clash { port, listeners, owner: None })
 }
 
 impl<'s> Listener<'s> {

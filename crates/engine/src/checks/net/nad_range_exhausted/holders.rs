@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, Text};
-use crate::checks::net::address_leak::whereabouts::{Given, books, release, reservations};
 use crate::cluster::net::networks::StorageNetwork;
+use crate::cure::records::{self, SHOWN, release};
 use crate::facts::{Facts, Gap};
+use crate::hop::records::{Record, books, without_pod};
 use crate::lang::listed;
-use crate::objects::kube::Pod;
 use crate::objects::multus::{NetworkAttachment, Selection};
 use crate::shell::Command;
 use crate::{plural, say};
@@ -21,9 +21,6 @@ pub(crate) struct Idle {
     pub commands: Vec<Command>,
     pub evidence: Vec<Evidence>,
 }
-
-/// So many are named with their commands.
-const SHOWN: usize = 10;
 
 /// Addresses a network holds for deleted pods, and for earlier sandboxes of pods waiting for an address from it: a pod
 /// without a sandbox needs none. `None` if a node is lost, since it may still run such a sandbox. For storage networks,
@@ -40,20 +37,17 @@ pub(crate) fn idle(
     if books.is_empty() || !facts.nodes()?.iter().all(|node| node.is_ready()) {
         return Ok(None);
     }
-    let reservations = reservations(facts)?;
+    let absent = if with_gone { without_pod(facts, &books)? } else { vec![Vec::new(); books.len()] };
     let (mut own, mut gone, mut first) = (0, 0, "");
     let (mut commands, mut evidence) = (Vec::new(), Vec::new());
-    for book in &books {
-        let (waits, others): (Vec<Given<'_>>, Vec<Given<'_>>) =
-            book.named().partition(|given| waiting.contains(&(given.ns, given.pod)));
-        let absent = if with_gone { absent(facts, others)? } else { Vec::new() };
+    for (book, absent) in books.iter().zip(&absent) {
+        let waits = Vec::from_iter(book.records.iter().filter(|it| it.pod().is_some_and(|it| waiting.contains(&it))));
         own += waits.len();
         gone += absent.len();
-        first = absent.first().map_or(first, |given| given.pod);
-        for given in waits.iter().chain(&absent).take(SHOWN) {
-            let (how, seen) = release(book, given, reservations);
-            commands.push(how);
-            evidence.extend(seen);
+        first = absent.iter().find_map(Record::pod).map_or(first, |(_, name)| name);
+        for record in waits.into_iter().chain(absent).take(SHOWN) {
+            commands.push(release(book, record));
+            evidence.extend(records::evidence(book, record));
         }
     }
     let own = (own > 0).then(|| {
@@ -63,16 +57,4 @@ pub(crate) fn idle(
     let holders: Vec<Text> = own.into_iter().chain(gone).collect();
     let size = books.iter().map(|book| book.span.size()).fold(0, u128::saturating_add);
     Ok((!holders.is_empty()).then(|| Idle { size, holders: say!("{}", listed(holders)), commands, evidence }))
-}
-
-/// Those whose pod does not exist: first by the table of its namespace, then by its name, as it may be younger.
-fn absent<'n>(facts: &Facts<'n>, all: Vec<Given<'n>>) -> Result<Vec<Given<'n>>, Gap> {
-    let namespaces: BTreeSet<&str> = all.iter().map(|given| given.ns).collect();
-    let tables = facts.each(namespaces, |facts, ns| facts.pods_where(ns, ""))?;
-    let missing = all.into_iter().filter(|given| {
-        let table = tables.seen.iter().find(|(ns, _)| *ns == given.ns);
-        table.is_some_and(|(_, rows)| rows.iter().all(|row| row.name != given.pod))
-    });
-    let looked = facts.each(missing, |facts, given| facts.object::<Pod>(given.ns, given.pod))?;
-    Ok(looked.seen.into_iter().filter(|(_, pod)| pod.is_none()).map(|(given, _)| given).collect())
 }

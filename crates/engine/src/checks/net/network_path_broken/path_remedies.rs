@@ -6,53 +6,33 @@ use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
 use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::cluster::rook::daemons::daemon_of;
-use crate::facts::inspect::node::Link;
 use crate::hop::connect::Endpoint;
 use crate::hop::faults::{Failure, Fault, Mechanism};
 use crate::hop::requester::Role;
 use crate::lang::listed;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
-/// An interface of the node that is down, or has another MTU, unlike the one of the same name on a peer.
-pub(crate) struct OddLink<'s> {
-    pub here: &'s Link,
-    pub there: &'s Link,
-    /// Interfaces that differ in the same way, such as a macvlan on top of it.
-    pub alike: Vec<&'s Link>,
-}
-
-impl OddLink<'_> {
-    pub fn evidence(&self, node: &str, peer: &str) -> Evidence {
-        let state = |link: &Link| format!("{}, MTU {}", if link.is_down { "down" } else { "up" }, link.mtu);
-        let excerpt = format!("{}; on {peer} {}", state(self.here), state(self.there));
-        Evidence::field(&ObjectRef::node(node), &self.here.name, excerpt)
+pub(super) fn network_name(Failure { from, to, .. }: &Failure<'_, '_>) -> Text {
+    match to.network {
+        _ if from.access.is_on_host_network() && !from.is_client() => say!("the host network"),
+        Some(role) => say!("the {} network", role),
+        None => say!("the pod network"),
     }
 }
 
-pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Option<&OddLink<'_>>) -> (Text, Remedy) {
-    let node = fault.node;
-    let network = first.to.network.map_or_else(|| say!("the pod network"), |role| say!("the {} network", role));
-    let network = if first.from.access.is_on_host_network() && !first.from.is_client() {
-        say!("the host network")
-    } else {
-        network
-    };
+pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>) -> (Text, Remedy) {
+    let (node, network) = (fault.node, network_name(first));
     let place = fault.peer.map_or_else(|| say!("on {}", node), |peer| say!("between {} and {}", node, peer));
     let alike = || fault.failures.iter().filter(|it| it.mechanism == first.mechanism);
     let look = |command: &str| Command::reads(command).on(node);
-    match (first.mechanism, odd) {
-        (Mechanism::LinkDown | Mechanism::Unreachable, Some(OddLink { here, .. })) => (
-            say!("the link {} on {} is down, so its daemons are cut off from {}", here.name, node, network),
-            Remedy::proved(say!("bring the link up; if it has no carrier, check the cable and the switch port"))
-                .step(Command::changes(format!("ip link set {} up", quoted(&here.name))).on(node)),
-        ),
-        (Mechanism::LinkDown, None) => (
+    match first.mechanism {
+        Mechanism::LinkDown => (
             say!("the link to {} is down on {}", network, node),
             Remedy::proved(say!("bring the link up; if it has no carrier, check the cable and the switch port"))
                 .step(look("ip -br link")),
         ),
-        (Mechanism::NoRoute, _) => (
+        Mechanism::NoRoute => (
             say!(
                 "{} has no route to the pods on {}, on {}",
                 node,
@@ -61,7 +41,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
             ),
             restore_route(node, first.to),
         ),
-        (Mechanism::Unreachable, None) => (
+        Mechanism::Unreachable => (
             {
                 let summary = say!("no traffic gets through on {} {}", network, place);
                 match fault.peer {
@@ -75,7 +55,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
             ))
             .steps([look("ip -br link"), look("ip route")]),
         ),
-        (Mechanism::PortBlocked, _) => {
+        Mechanism::PortBlocked => {
             let ports: BTreeSet<u16> = alike().map(|it| it.to.address.port()).collect();
             let ports = listed(ports.iter().map(u16::to_string));
             let summary = match alike().all(|it| it.from.node == node) && fault.peer.is_none() {
@@ -96,7 +76,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
             let accept = Command::changes(accept).on(node).when("with plain iptables, until the next boot");
             (summary, Remedy::proved(remedy).steps([look("iptables-save"), look("nft list ruleset"), open, accept]))
         }
-        (Mechanism::NoServiceRouting, _) => (
+        Mechanism::NoServiceRouting => (
             say!(
                 "there is no Service routing on {}: the monitors answer at their pod IPs, but not at their ClusterIPs",
                 node
@@ -105,15 +85,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 .step(restart_proxy(node).when("if kube-proxy runs as a pod"))
                 .step(Command::disrupts("systemctl restart kube-proxy").on(node).when("if it runs as a service")),
         ),
-        (Mechanism::LargePacketsDropped | Mechanism::MtuDiffers, Some(OddLink { here, there, alike })) => (
-            say!("{} on {} has MTU {}, but on other nodes it has {}", here.name, node, here.mtu, there.mtu),
-            Remedy::proved(say!(
-                "set the same MTU on all nodes, and make it persistent; then restart the Ceph pods on {} one at a time",
-                node
-            ))
-            .step(Command::disrupts(set_mtu([*here].iter().chain(alike).copied(), there.mtu)).on(node)),
-        ),
-        (Mechanism::LargePacketsDropped | Mechanism::MtuDiffers, None) => (
+        Mechanism::LargePacketsDropped | Mechanism::MtuDiffers => (
             match first.mechanism {
                 Mechanism::MtuDiffers => say!("the MTU of {} {} differs from that on other nodes", network, place),
                 _ if first.result.whole == Some(true) => say!(
@@ -172,10 +144,6 @@ pub(crate) fn of_pod(fault: &Fault<'_, '_>) -> Option<Finding> {
     let finding = finding.at(daemon_of(pod).filter(|_| requester.role == Role::Daemon));
     // Without a neighbour, its node may be at fault as well.
     Some(if fault.has_neighbour { finding } else { finding.inferred() })
-}
-
-fn set_mtu<'l>(links: impl Iterator<Item = &'l Link>, mtu: u64) -> String {
-    links.map(|link| format!("ip link set {} mtu {mtu}", quoted(&link.name))).collect::<Vec<_>>().join(" && ")
 }
 
 pub(crate) fn measured(Failure { mechanism, from, to, result, interface }: &Failure<'_, '_>) -> Evidence {
