@@ -3,6 +3,7 @@
 mod create;
 mod storage;
 
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
@@ -12,10 +13,12 @@ use super::opening::{Opened, block_on, open, scope, target};
 use crate::cli::{Cli, Probe};
 use crate::diagnosis::{Scope, ask_each};
 use crate::exit::{Exit, Failed};
+use crate::facts::inspect::network::Way;
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Gap, Why};
 use crate::fix::apply::unseen;
-use crate::probe::{Answer, Document, LIMIT, Places, Seen, command, judge, links, page, places};
+use crate::lang::listed;
+use crate::probe::{Answer, Document, LIMIT, Places, Seen, State, command, judge, links, page, places};
 use crate::say;
 use crate::screen::Screen;
 
@@ -78,6 +81,30 @@ async fn ask(live: &Live, places: &Places, turn: usize, end: Deadline) -> Result
     Seen::parse(&ran.unwrap_or(Err(Why::Deadline))?)
 }
 
+/// How many sources are measured a second time.
+const RETRIED: usize = 6;
+
+/// All sources at once can overload a software datapath, so those that saw loss or delay measure again, one at a time.
+/// Returns the nodes from which neither is seen any more.
+async fn retry_alone(live: &Live, places: &Places, seen: &mut [Option<Seen>], end: Deadline) -> BTreeSet<String> {
+    let suspects = |seen: &[Option<Seen>]| -> BTreeSet<_> {
+        let links = links(places, seen).into_iter().filter(|it| matches!(it.state(), State::Lossy | State::Slow));
+        links.map(|it| (it.party, it.from)).collect()
+    };
+    let first = suspects(seen);
+    let sources = places.askers.iter().zip(seen.iter_mut()).enumerate();
+    for (turn, (_, seen)) in sources.filter(|(_, (it, _))| first.contains(&(it.party, it.node.clone()))).take(RETRIED) {
+        let (Some(seen), Ok(again)) = (seen, ask(live, places, turn, end).await) else { continue };
+        for way in seen.ways.iter_mut().filter(|it| it.error.is_empty()) {
+            let is_measured = |it: &&Way| it.to == way.to && it.error.is_empty() && (it.sent > 0) == (way.sent > 0);
+            if let Some(again) = again.ways.iter().find(is_measured) {
+                (way.ms, way.sent, way.lost) = (again.ms, again.sent, again.lost);
+            }
+        }
+    }
+    first.difference(&suspects(seen)).map(|(_, node)| node.clone()).collect()
+}
+
 /// Probes all locations concurrently, up to the limit on commands sent to the server.
 async fn prove(live: &Live, cluster: &Cluster, places: &Places, left: Duration) -> Answer {
     let end = Deadline::now() + left;
@@ -91,9 +118,10 @@ async fn prove(live: &Live, cluster: &Cluster, places: &Places, left: Duration) 
     gaps.extend(places.askers.is_empty().then(|| say!("no Ceph daemon or CSI node plugin pod is running")));
     gaps.extend(
         (!places.stopped.is_empty())
-            .then(|| say!("not tested, because down: {}", crate::lang::listed(places.stopped.iter().cloned()))),
+            .then(|| say!("not tested, because down: {}", listed(places.stopped.iter().cloned()))),
     );
-    let seen: Vec<Option<Seen>> = answers.into_iter().map(Result::ok).collect();
+    let mut seen: Vec<Option<Seen>> = answers.into_iter().map(Result::ok).collect();
+    let passed = retry_alone(live, places, &mut seen, end).await;
     let links = links(places, &seen);
     let mut notes: Vec<_> = places
         .blind
@@ -103,6 +131,9 @@ async fn prove(live: &Live, cluster: &Cluster, places: &Places, left: Duration) 
         })
         .collect();
     notes.extend(places.sampled.map(|nodes| say!("the test ran from only some of the {} nodes", nodes)));
+    notes.extend((!passed.is_empty()).then(|| {
+        say!("loss or delay from {} while all nodes sent at once did not recur when measured alone", listed(passed))
+    }));
     let findings = judge(cluster, places, &seen, &links);
     Answer { cluster: format!("{}/{}", cluster.ns, cluster.name), links, findings, blind: gaps, notes }
 }

@@ -102,6 +102,19 @@ fn a_network_that_is_well_is_proved_from_every_node() {
 }
 
 #[test]
+fn loss_that_does_not_recur_alone_is_a_note() {
+    let fixture = Fixture::of(MULTUS);
+    let asked_before = std::sync::Mutex::new(BTreeSet::new());
+    network(&fixture, move |command, answer| {
+        if asked_before.lock().unwrap().insert(command.pod.clone()) {
+            ways(answer, OF_ELM_01, json!({"sent": 375, "lost": 20}));
+        }
+    });
+    let ended = fixture.run("probe");
+    assert!(ended.code == Some(0) && ended.says("did not recur"), "{ended:?}");
+}
+
+#[test]
 fn overlay_has_a_smaller_mtu_by_design() {
     let probe = |mtu_of_pod: fn(&Command) -> u64| {
         let fixture = Fixture::of(MULTUS);

@@ -3,7 +3,7 @@
 use rookdoctor_knowledge::action::{self, Pods, Role};
 
 use super::{Draft, Drafted, refuse};
-use crate::check::Severity;
+use crate::check::{Place, Severity};
 use crate::cluster::node::placement::barred;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Select, kinds, optional};
@@ -105,13 +105,23 @@ impl Draft<'_> {
         {
             pods.iter().try_for_each(|pod| self.guard_attachments(pod))?;
             let steps = in_order(self.facts, &pods)?.steps();
-            if self.case.placed.state() == State::StorageNetwork && pods.len() == 1 && self.plan.steps.is_empty() {
+            if self.case.placed.state() == State::StorageNetwork
+                && pods.len() == 1
+                && self.plan.steps.is_empty()
+                && self.explains_down_osds()?
+            {
                 return self.add_cure(steps);
             }
             self.add(steps);
             return Ok(());
         }
         pods.into_iter().try_for_each(|pod| self.restart_pod(pod))
+    }
+
+    /// Whether every OSD that is down belongs to the finding.
+    fn explains_down_osds(&self) -> Result<bool, Gap> {
+        let is_own = |id: i64| self.case.placed.finding.at.contains(&Place::daemon("osd", id));
+        Ok(optional(self.facts.osd_dump())?.is_some_and(|map| map.osds.iter().all(|it| it.up == 1 || is_own(it.osd))))
     }
 
     /// Where the fault itself keeps PGs inactive, its OSD may stop unless that makes another one inactive. Its budget knows no such exception.

@@ -4,7 +4,13 @@
 requires=(lab multus)
 needs_volumes
 needs_kube_ovn() { is_possible() { kubectl get deployment writer && system get deployment ovn-central; }; }
-begin() { rm -f "$SCRATCH/undone"; save_nads; }
+begin() {
+    rm -f "$SCRATCH/undone"
+    save_nads
+    # Within the limits of its manifest, Multus thrashes when several pods start at once, and stalls the whole machine.
+    system set resources daemonset kube-multus-ds --containers kube-multus --limits memory=512Mi,cpu=1
+    system rollout status daemonset kube-multus-ds --timeout 120s
+}
 clean_up() { has undone || heal; }
 
 # all_of PATTERN...: a pattern for a text that has each of them, in any order

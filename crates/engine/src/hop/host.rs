@@ -14,8 +14,7 @@ use crate::products::kube_ovn::NODE_LINK;
 const PEERS: usize = 3;
 /// A VLAN on a bond is two deep.
 const PARENTS: usize = 4;
-/// Their routes are those of a CNI plugin, and no command of ours restores them.
-const CNI_LINKS: [&str; 7] = ["flannel", "tunl", "vxlan", "cilium", "cni", "wireguard", "ovn-k8s"];
+
 pub(crate) const ENCAP_IP: &str = "ovn-encap-ip";
 
 #[derive(Clone, Copy)]
@@ -116,7 +115,8 @@ impl<'s> Hosts<'s> {
     }
 
     /// The first thing that differs on the way to an address. `except` is a node that has its own way there.
-    pub fn toward(&self, to: IpAddr, except: Option<&str>) -> Option<Difference<'s>> {
+    /// The routes to the pod network belong to its CNI plugin, and only those of Kube-OVN are compared.
+    pub fn toward(&self, to: IpAddr, except: Option<&str>, is_pod: bool) -> Option<Difference<'s>> {
         self.own.seen.routing.as_ref()?;
         let peers = self.peers.iter().filter(|it| it.seen.routing.is_some() && Some(it.name) != except);
         let routes = Vec::from_iter(peers.map(|it| it.route(to)));
@@ -125,6 +125,9 @@ impl<'s> Hosts<'s> {
             return Some(Difference::OwnRoute(here));
         }
         let there = (*routes.first()?).filter(|first| routes.iter().all(|it| *it == Some(first)) && !first.drops())?;
+        if is_pod && there.device != NODE_LINK {
+            return None;
+        }
         if let Some(here) = here {
             // It may reach that network through an interface of its own.
             return match here.to.prefix_len() > there.to.prefix_len() && !here.is_of_address {
@@ -132,9 +135,7 @@ impl<'s> Hosts<'s> {
                 false => self.of_link(&here.device),
             };
         }
-        if CNI_LINKS.iter().any(|it| there.device.starts_with(it))
-            || (there.device != NODE_LINK && !self.is_beside_peers())
-        {
+        if there.device != NODE_LINK && !self.is_beside_peers() {
             return None;
         }
         self.of_link(&there.device).or_else(|| {
@@ -156,24 +157,49 @@ impl<'s> Hosts<'s> {
         own.any(|subnet| self.peers.iter().all(|it| it.address.is_some_and(|it| subnet.contains(&it))))
     }
 
-    /// An interface that is down, unlike that of the same name on its peers.
-    pub fn down(&self) -> Option<Difference<'s>> {
-        self.pairs(|here, there| here.is_down && !there.is_down).first().map(|(_, there)| Difference::Down(there))
+    /// The interfaces that packets to these addresses may take on any of the nodes, with `masters`, and the parents of all.
+    /// `None` if the routes were not read.
+    pub fn on_path(&self, to: &[IpAddr], masters: impl Iterator<Item = String>) -> Option<BTreeSet<String>> {
+        self.own.seen.routing.as_ref()?;
+        let mut names = BTreeSet::from_iter(masters);
+        for host in self.all() {
+            names.extend(to.iter().filter_map(|it| Some(host.route(*it)?.device.clone())));
+            let is_end =
+                |it: IpAddr| Some(it) == host.address || host.seen.tunnel.get(ENCAP_IP) == Some(&it.to_string());
+            names.extend(host.addresses().filter(|(_, it)| is_end(*it)).map(|(link, _)| link.name.clone()));
+        }
+        let stack = |name: &String| {
+            let parent = |name: &String| Some(self.own.seen.link(name)?.parent.as_ref()?.name.clone());
+            std::iter::successors(Some(name.clone()), parent).take(PARENTS)
+        };
+        Some(names.iter().flat_map(stack).collect())
     }
 
-    /// An interface with another MTU than that of the same name on its peers.
-    pub fn mtu(&self) -> Option<Difference<'s>> {
-        let pairs = self.pairs(|here, there| here.mtu != there.mtu && !here.is_down);
+    /// An interface on the path that is down, unlike that of the same name on its peers.
+    pub fn down(&self, path: Option<&BTreeSet<String>>) -> Option<Difference<'s>> {
+        self.pairs(path, |here, there| here.is_down && !there.is_down).first().map(|(_, there)| Difference::Down(there))
+    }
+
+    /// An interface on the path with another MTU than the one that its peers have for that name.
+    pub fn mtu(&self, path: Option<&BTreeSet<String>>) -> Option<Difference<'s>> {
+        let pairs = self.pairs(path, |here, there| here.mtu != there.mtu && !here.is_down);
         let (&(here, there), others) = pairs.split_first()?;
         let alike = others.iter().filter(|(one, other)| (one.mtu, other.mtu) == (here.mtu, there.mtu));
         Some(Difference::Mtu { here, there, alike: alike.map(|(link, _)| *link).collect() })
     }
 
-    fn pairs(&self, differ: fn(&Link, &Link) -> bool) -> Vec<(&'s Link, &'s Link)> {
+    fn pairs(&self, path: Option<&BTreeSet<String>>, differ: fn(&Link, &Link) -> bool) -> Vec<(&'s Link, &'s Link)> {
         let pairs =
             self.own.seen.links.iter().filter_map(|here| Some((here, self.peers.first()?.seen.link(&here.name)?)));
-        let mut pairs = Vec::from_iter(pairs.filter(|(here, _)| {
-            self.peers.iter().filter_map(|it| it.seen.link(&here.name)).all(|it| differ(here, it))
+        let is_on_path = |link: &Link| {
+            path.is_none_or(|all| {
+                all.contains(&link.name)
+                    || link.parent.as_ref().is_some_and(|it| all.contains(&it.name) && it.kind != "vlan")
+            })
+        };
+        let mut pairs = Vec::from_iter(pairs.filter(|(here, there)| {
+            let mut others = self.peers.iter().filter_map(|it| it.seen.link(&here.name));
+            is_on_path(here) && others.all(|it| differ(here, it) && !differ(there, it))
         }));
         // An interface on top of another one inherits its state, and usually has the longer name.
         pairs.sort_by_key(|(here, _)| (here.parent.is_some(), here.name.len()));
@@ -234,12 +260,13 @@ mod tests {
             );
             NodeOutput::parse(text.replace('N', &node.to_string()).as_bytes()).unwrap()
         };
-        let peers = format!("link eth1 1500 up\n{SHIM}");
+        let peers = format!("link eth1 1500 up\nlink spare 1500 up\n{SHIM}");
         let seen = [(2, host(2, own)), (1, host(1, &peers)), (3, host(3, &peers))];
         let [own, one, other] =
             seen.each_ref().map(|(at, seen)| Host { name: "", address: Some([10, 0, 0, *at].into()), seen });
         let hosts = Hosts { own, peers: vec![one, other] };
-        Some(match hosts.toward([192, 168, 20, 100].into(), None).or_else(|| hosts.tunnel())? {
+        let down = || hosts.down(hosts.on_path(&[[192, 168, 20, 100].into()], [].into_iter()).as_ref());
+        Some(match hosts.toward([192, 168, 20, 100].into(), None, false).or_else(|| hosts.tunnel()).or_else(down)? {
             Difference::NoLink(it) => format!("no {} {:?}", it.name, hosts.address_on(it)),
             Difference::Down(it) => format!("down {}", it.name),
             Difference::NoAddress(it) => format!("no address on {}", it.name),
@@ -262,6 +289,7 @@ mod tests {
             (format!("{eth1}link shim 1500 up\naddress shim 192.168.254.2/24\n"), Some("no 192.168.20.0/24 dev shim")),
             (format!("{eth1}{SHIM}via 192.168.20.64/26 link blackhole\n"), Some("own blackhole 192.168.20.64/26")),
             (format!("{eth1}{SHIM}tunnel ovn-encap-ip 10.9.9.9\n"), Some("tunnel 10.0.0.2")),
+            (format!("{eth1}link spare 1500 down\n{SHIM}"), None),
             // Another interface into the same network is no fault.
             ("link storage 1500 up\nvia 192.168.20.0/24 kernel storage\n".to_owned(), None),
         ] {

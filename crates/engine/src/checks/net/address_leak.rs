@@ -84,10 +84,10 @@ pub fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Resul
     Ok(Ok(books.into_iter().zip(gone).collect()))
 }
 
-/// Addresses that Ceph's maps hold.
+/// Addresses that Ceph's maps hold for running daemons.
 fn in_ceph(facts: &Facts<'_>) -> Result<BTreeSet<IpAddr>, Gap> {
     let (osds, (mons, filesystems)) = both(facts.osd_dump(), both(facts.quorum_status(), facts.fs_dump()))?;
-    let osds = osds.osds.iter().flat_map(|osd| [&osd.public_addrs, &osd.cluster_addrs]);
+    let osds = osds.osds.iter().filter(|osd| osd.up == 1).flat_map(|osd| [&osd.public_addrs, &osd.cluster_addrs]);
     let mons = mons.monmap.mons.iter().map(|mon| &mon.public_addrs);
     let active = filesystems.filesystems.iter().flat_map(|filesystem| filesystem.mdsmap.info.values());
     let mds = active.chain(&filesystems.standbys).map(|mds| &mds.addrs);

@@ -17,7 +17,7 @@ check! {
     ///
     /// # What it looks at
     /// While sandboxes fail or one of these DaemonSets is not Ready: their ClusterRoles that exist, although no
-    /// ClusterRoleBinding names the role or its account.
+    /// ClusterRoleBinding names the account.
     ///
     /// # Why it matters
     /// The agents keep running, and new pods get no network. The error of the sandbox is often only a timeout.
@@ -56,22 +56,27 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("the ClusterRoleBindings were not read"));
     };
     let is_bound = |ns: &str, account: &str, role: &str| {
-        bindings
-            .iter()
-            .any(|it| it.role_ref.name == role || it.subjects.iter().any(|it| it.namespace == ns && it.name == account))
+        bindings.iter().any(|binding| {
+            let is_of_role = binding.role_ref.name == role;
+            let mut all = binding.subjects.iter();
+            all.any(|it| (it.namespace == ns && it.name == account) || (is_of_role && it.kind != "ServiceAccount"))
+        })
     };
     let unbound = Vec::from_iter(accounts.into_iter().filter(|(ns, (account, role))| !is_bound(ns, account, role)));
-    let roles = if unbound.is_empty() { None } else { optional(aside.list::<ClusterRole>(None, Select::all()))? };
-    let known =
-        unbound.into_iter().filter(|(_, (_, role))| roles.into_iter().flatten().any(|it| it.metadata.name == *role));
-    Ok(Answered::judged(known.map(|(ns, (account, role))| finding(ns, account, role)).collect()))
+    let roles = if unbound.is_empty() { &[] } else { facts.list::<ClusterRole>(None, Select::all())? };
+    let known = unbound.into_iter().filter(|(_, (_, role))| roles.iter().any(|it| it.metadata.name == *role));
+    let name = |ns: &str, account: &str| match bindings.iter().any(|it| it.metadata.name == account) {
+        true => format!("{account}-{ns}"),
+        false => account.to_owned(),
+    };
+    Ok(Answered::judged(known.map(|(ns, (account, role))| finding(ns, account, role, &name(ns, account))).collect()))
 }
 
-fn finding(ns: &str, account: &str, role: &str) -> Finding {
+fn finding(ns: &str, account: &str, role: &str, binding: &str) -> Finding {
     let (object, of_role) =
         (ObjectRef::new(kinds::SERVICE_ACCOUNT, ns, account), ObjectRef::new(kinds::CLUSTER_ROLE, "", role));
     let summary = say!("no ClusterRoleBinding grants {} to {}, so new pods may get no network", of_role, object);
     let remedy = Remedy::proved(say!("bind {} to the ServiceAccount again, also in the manifest or chart", of_role))
-        .step(bind(None, account, (&of_role.kind, role), (ns, account)));
+        .step(bind(None, binding, (&of_role.kind, role), (ns, account)));
     Finding::critical(object, summary, remedy).evidence([Evidence::field(&of_role, "bindings", "none")])
 }

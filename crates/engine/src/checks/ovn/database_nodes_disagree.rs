@@ -88,7 +88,7 @@ pub(super) fn misplaced<'s>(facts: &Facts<'s>, pods: &'s [Pod]) -> Result<Option
         (members.difference(&labelled).copied().collect(), labelled.difference(&members).copied().collect());
     let is_placed = pods.iter().any(|it| !it.spec.node_name.is_empty());
     let (is_wrong, right_list) = match own.into_iter().collect::<Option<BTreeSet<_>>>().as_ref() == Some(&members) {
-        true => (members != labelled || is_placed, None),
+        true => (!members.is_subset(&labelled) || is_placed, None),
         false => (members == labelled && is_placed, Some(witness)),
     };
     Ok((is_wrong && !pods.is_empty()).then_some(Misplaced { list, right_list, unlabelled, unlisted, pods }))

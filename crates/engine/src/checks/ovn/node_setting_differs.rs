@@ -53,9 +53,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let found = facts.each(nodes, |facts, name| {
         let Some(node) = facts.object::<Node>("", name)? else { return Ok(None) };
         let misses_multus = failures.blamed_on(Blame::Multus).any(|it| it.node == *name);
-        Ok(lacks_label(facts, node, misses_multus)?
-            .or(lacks_interface(facts, node)?)
-            .map(|it| it.at([Place::node(*name)])))
+        // A node may be left out on purpose.
+        let was_served = node.metadata.annotations.contains_key("ovn.kubernetes.io/chassis");
+        let is_needed = was_served || failures.groups.iter().any(|it| it.node == *name);
+        let label = if is_needed { lacks_label(facts, node, misses_multus)? } else { None };
+        let interface = if served.contains(&node.metadata.name) { None } else { lacks_interface(facts, node)? };
+        Ok(label.or(interface).map(|it| it.at([Place::node(*name)])))
     })?;
     Ok(Answered::judged(found.seen.into_iter().filter_map(|(_, it)| it).collect())
         .blind(found.blind)

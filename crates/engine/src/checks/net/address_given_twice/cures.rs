@@ -11,7 +11,7 @@ use crate::cluster::kube::pods::{daemon_place, delete};
 use crate::cluster::names::some_of;
 use crate::cluster::net::networks::StorageNetwork;
 use crate::cure::records::{self, SHOWN, reassign};
-use crate::hop::records::Book;
+use crate::hop::records::{Book, Record};
 use crate::lang::clauses;
 use crate::objects::ceph::Osd;
 use crate::objects::kube::Pod;
@@ -77,21 +77,22 @@ fn unread(pods: &[&Pod]) -> Remedy {
     .step(Command::from(suspend).when("with whereabouts before 0.6, until it is upgraded"))
 }
 
-/// The pods whose addresses whereabouts takes for free.
+/// The pods whose addresses whereabouts takes for free, or has recorded for another pod.
 pub(super) fn without_record<'p>(
     network: &StorageNetwork<'_>,
     books: &[&Book<'_>],
     pods: impl Iterator<Item = &'p Pod>,
     doubles: &Doubles<'_>,
 ) -> Option<Finding> {
-    let is_free = |address: &IpAddr| {
-        let lacks =
-            |book: &&Book<'_>| book.span.holds(*address) && book.records.iter().all(|it| it.address != *address);
+    let is_unrecorded = |pod: &Pod, address: &IpAddr| {
+        let is_own = |it: &Record<'_>| it.address == *address && (it.is_of(pod) || it.pod().is_none());
+        let lacks = |book: &&Book<'_>| book.span.holds(*address) && !book.records.iter().any(is_own);
         books.iter().any(lacks) && !doubles.contains_key(address)
     };
     let pods = pods.filter(|it| it.metadata.deletion_timestamp.is_none());
-    let held =
-        Vec::from_iter(pods.filter_map(|pod| Some((pod, network.interface_of(pod)?.addresses().find(is_free)?))));
+    let held = Vec::from_iter(
+        pods.filter_map(|pod| Some((pod, network.interface_of(pod)?.addresses().find(|it| is_unrecorded(pod, it))?))),
+    );
     let names = some_of(held.iter().map(|(pod, address)| format!("{} ({address})", pod.metadata.name)), 3);
     let pool = books.first().filter(|_| !held.is_empty())?.object();
     let summary = say!("{} has no record of the address of {}, so whereabouts may give it to another pod", pool, names);
@@ -99,7 +100,17 @@ pub(super) fn without_record<'p>(
     let finding =
         network.finding(Severity::Warning, summary, remedy.steps(held.iter().take(SHOWN).map(|(pod, _)| delete(pod))));
     let status = held.iter().take(3).map(|(pod, address)| status(network, pod, *address));
-    Some(finding.detail("unrecorded").denies(State::Advised).evidence([books[0].counted()]).evidence(status))
+    let records = books.iter().flat_map(|book| book.records.iter().map(move |it| (book, it)));
+    let of_others = records.filter(|(_, it)| held.iter().take(3).any(|(_, address)| it.address == *address));
+    let of_others = of_others.flat_map(|(book, it)| records::evidence(book, it).take(1));
+    Some(
+        finding
+            .detail("unrecorded")
+            .denies(State::Advised)
+            .evidence([books[0].counted()])
+            .evidence(status)
+            .evidence(of_others),
+    )
 }
 
 fn status(network: &StorageNetwork<'_>, pod: &Pod, address: IpAddr) -> Evidence {

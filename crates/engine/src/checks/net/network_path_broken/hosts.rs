@@ -1,10 +1,14 @@
 //! A broken path whose node differs from its peers.
 
+use std::collections::BTreeSet;
+
 use super::path_remedies::network_name;
 use crate::action::{Mutation, Object};
 use crate::check::{Finding, ObjectRef, Severity, Summary};
+use crate::cluster::net::networks::storage_networks;
 use crate::cure::host::{Cured, cure};
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
+use crate::hop::attachment::master;
 use crate::hop::faults::{Failure, Fault, Mechanism};
 use crate::hop::host::{Difference, Hosts, hosts};
 use crate::say;
@@ -18,7 +22,10 @@ pub(super) fn of_host(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<Option
     }
     let other = if first.from.node == fault.node { first.to.node } else { first.from.node };
     let Some(hosts) = hosts(facts, fault.node, Some(other))? else { return Ok(None) };
-    let Some(difference) = difference(&hosts, fault, first) else { return Ok(None) };
+    let networks = optional(storage_networks(facts))?.unwrap_or_default();
+    let masters = networks.iter().filter_map(|it| Some(master(it.attachment?)?.0));
+    let path = hosts.on_path(&Vec::from_iter(fault.failures.iter().map(|it| it.to.address.ip())), masters);
+    let Some(difference) = difference(&hosts, path.as_ref(), fault, first) else { return Ok(None) };
     let Cured { cause, mut remedy, evidence } = cure(facts, &hosts, &difference)?;
     let network = network_name(first);
     let summary = match difference {
@@ -42,16 +49,23 @@ fn is_routed_by(Failure { from, to, interface, .. }: &Failure<'_, '_>, node: &st
     from.node == node && (from.access.is_on_host_network() || (to.network.is_some() && !has_own_way))
 }
 
-fn difference<'s>(hosts: &Hosts<'s>, fault: &Fault<'_, '_>, first: &Failure<'_, '_>) -> Option<Difference<'s>> {
+fn difference<'s>(
+    hosts: &Hosts<'s>,
+    path: Option<&BTreeSet<String>>,
+    fault: &Fault<'_, '_>,
+    first: &Failure<'_, '_>,
+) -> Option<Difference<'s>> {
     if matches!(first.mechanism, Mechanism::LargePacketsDropped | Mechanism::MtuDiffers) {
-        return hosts.mtu();
+        return hosts.mtu(path);
     }
     // The routes to a node's own pods are not read.
     let is_local = |it: &Failure<'_, '_>| it.to.node == fault.node && it.to.network.is_none();
     let mut routed = fault.failures.iter().filter(|it| is_routed_by(it, fault.node) && !is_local(it));
-    let route = routed.find_map(|it| hosts.toward(it.to.address.ip(), it.to.network.is_none().then_some(it.to.node)));
-    let is_overlay = fault.failures.iter().any(|it| it.to.network.is_none() && !it.to.is_on_host_network);
-    let others = || hosts.tunnel().filter(|_| is_overlay).or_else(|| hosts.down());
+    let is_pod = |it: &Failure<'_, '_>| it.to.network.is_none() && !it.to.is_on_host_network;
+    let route = routed
+        .find_map(|it| hosts.toward(it.to.address.ip(), it.to.network.is_none().then_some(it.to.node), is_pod(it)));
+    let is_overlay = fault.failures.iter().any(is_pod);
+    let others = || hosts.tunnel().filter(|_| is_overlay).or_else(|| hosts.down(path));
     route.or_else(|| others().filter(|_| fault.pod.is_none() && first.mechanism != Mechanism::NoRoute))
 }
 

@@ -1,7 +1,7 @@
 //! The addresses of a full Subnet against the pods: excluded, leaked, or truly in use.
 
 use std::collections::BTreeSet;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use ipnet::IpNet;
 use serde_json::json;
@@ -46,8 +46,12 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     let mut first = |does: Text, step: Command| {
         remedy = Remedy { summary: does, steps: vec![step], ..remedy.clone() };
     };
+    // The network and broadcast addresses, and the gateway, are never given out.
+    let (size, barred) =
+        (1usize << (32 - net.prefix_len()), subnet.spec.exclude_ips.iter().map(|it| length(it)).sum::<usize>() + 3);
     if !excluded.is_empty()
-        && (counted as u64) < (1u64 << (32 - net.prefix_len())) / 2
+        && counted < size / 2
+        && counted + barred >= size
         && subnet.spec.vlan.is_empty()
         && subnet.is_ovn()
     {
@@ -68,6 +72,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             ),
             Mutation::Restart(Object::deployment(namespace(facts)?, CONTROLLER)).into(),
         );
+        remedy.summary = say!("{}. If it stays full: {}", remedy.summary, finding.remedy.summary);
     } else if let Some(wider) = wider(facts, subnet, *net)? {
         // Running pods keep their mask, and so their broadcast address.
         let excluded = [subnet.spec.exclude_ips.clone(), vec![net.broadcast().to_string()]].concat();
@@ -84,6 +89,15 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     let summary =
         clauses.into_iter().fold(finding.summary, |summary, clause| summary.extended(|it| say!("{}; {}", it, clause)));
     Ok(Finding { summary: summary.with(Cause::Stated), remedy, ..finding })
+}
+
+/// Of an entry of excludeIps: an address, or `first..last`.
+fn length(entry: &str) -> usize {
+    let number = |it: &str| it.parse::<Ipv4Addr>().ok().map(u32::from);
+    entry
+        .split_once("..")
+        .and_then(|(first, last)| number(last)?.checked_sub(number(first)?))
+        .map_or(1, |it| it as usize + 1)
 }
 
 fn holder(pod: &Pod) -> Text {
