@@ -252,3 +252,11 @@ drain-waits-for-its-budgets: {truth: 'The drain of node2 began 18 seconds ago, a
 attacher-waits-for-its-lease: {truth: 'After a drain the new CephFS controller waits for the Lease of the old one, and so a pod for its attachment. Both went on by themselves.', roots: [], degraded: true}
 external-osd-ports-blocked: {truth: 'The host of an external Ceph drops the ports of its OSDs, and the PVC new is Pending.', roots: [NET027], confidence: high, says: [cannot connect to osd]}
 node-plugin-restarts-after-a-boot: {truth: 'node1 booted eleven seconds ago, and its pods are starting.', roots: [], degraded: true}
+csi-registrars-share-port: {truth: The OperatorConfig gives the registrars of both drivers the port 9809., roots: [CSI005], confidence: high, says: ['9809', OperatorConfig]}
+whereabouts-range-leaked: {truth: Pods that are gone hold every free address of public-net., roots: [NET015], confidence: high, says: [public-net]}
+nad-mtu-above-master: {truth: 'cluster-net has mtu 9000, and eth1 has 1500 on every node.', roots: [NET021], confidence: high, says: [cluster-net, '9000']}
+host-shim-lost: {truth: The interface public-shim of node3 was deleted., roots: [NET027], confidence: high, says: [public-shim, node3]}
+kube-ovn-subnet-full: {truth: 'The Job analytics/nightly holds all addresses of the Subnet backend, so the mgr gets none. Some inspections timed out.', roots: [OVN008], says: [backend, analytics/nightly], lacks_data: true}
+ovn-master-label-moved: {truth: The label kube-ovn/role=master was moved from node1 to node2., roots: [OVN016], confidence: high, says: [kube-ovn/role, node1]}
+ovn-master-label-healed: {truth: 'Ceph is healthy again. During the outage the operator logged once an error that it had logged often during the install.', roots: []}
+whereabouts-duplicate-address: {truth: 'The record of osd.0 was removed, and whereabouts gave its address in cluster-net to osd.1.', roots: [NET024], confidence: high, says: [192.168.30.1]}

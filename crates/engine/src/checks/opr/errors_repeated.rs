@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
     let rows = grouped(log.lines.iter().filter_map(|line| Some((shape(error(&line.text).filter(is_other)?), line))));
     let repeats = |row: &Vec<&LogLine>| row.len() >= OFTEN && older(facts, row.first().and_then(|it| it.at), BURST);
-    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
+    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().map(without_stray).filter(repeats).collect();
     rows.retain(|row| row.last().is_some_and(|line| line.at.is_some() && !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
         return Ok(Answered::judged(others).blind(gaps));
@@ -124,6 +124,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let finding =
         finding.since(earliest[0].at).evidence(quoted.map(|line| Evidence::log(ns, &pod.name, OPERATOR, line)));
     Ok(Answered::judged([finding].into_iter().chain(others).collect()).blind(gaps))
+}
+
+/// A few lines long after the retries had stopped do not continue them.
+fn without_stray(mut row: Vec<&LogLine>) -> Vec<&LogLine> {
+    let is_close =
+        |one: &&LogLine, next: &&LogLine| one.at.zip(next.at).is_none_or(|(a, b)| b.duration_since(a) < RETRIED);
+    if let [.., before, last] = Vec::from_iter(row.chunk_by(is_close).map(<[_]>::len))[..]
+        && before >= OFTEN
+        && last < OFTEN
+    {
+        row.truncate(row.len() - last);
+    }
+    row
 }
 
 /// Only the errors that come first in this order are reported.
