@@ -107,7 +107,8 @@ fn loss_that_does_not_recur_alone_is_a_note() {
     let asked_before = std::sync::Mutex::new(BTreeSet::new());
     network(&fixture, move |command, answer| {
         if asked_before.lock().unwrap().insert(command.pod.clone()) {
-            ways(answer, OF_ELM_01, json!({"sent": 375, "lost": 20}));
+            let measured = answer["ways"].as_array_mut().unwrap().iter_mut().filter(|way| way["sent"] == 375);
+            measured.for_each(|way| way["lost"] = 20.into());
         }
     });
     let ended = fixture.run("probe");

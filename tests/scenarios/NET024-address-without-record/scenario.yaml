@@ -5,7 +5,7 @@ patch:
   name: 192.168.140.0-24
   merge: {spec: {allocations: {"16": null}}}
 write:
-  namespaces/kube-system/whereabouts.cni.cncf.io/overlappingrangeipreservations.yaml: "{items: []}"
+  namespaces/kube-system/whereabouts.cni.cncf.io/overlappingrangeipreservations.yaml: "{apiVersion: v1, kind: List, items: []}"
 expect:
   finds:
   - {code: NET024, says: ["has no record of the address", "192.168.140.16", "delete pod rook-ceph-osd-1-"]}

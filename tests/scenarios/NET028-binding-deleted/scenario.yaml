@@ -16,8 +16,12 @@ patch:
 - {path: namespaces/kube-system/apps/daemonsets.yaml, name: whereabouts, set: {/spec/template/spec/serviceAccountName: whereabouts}}
 write:
   cluster-scoped-resources/rbac.authorization.k8s.io/clusterroles.yaml: |
+    apiVersion: v1
+    kind: List
     items: [{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: whereabouts-cni}}]
   cluster-scoped-resources/rbac.authorization.k8s.io/clusterrolebindings.yaml: |
+    apiVersion: v1
+    kind: List
     items:
     - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: other}, roleRef: {kind: ClusterRole, name: own},
       subjects: [{kind: ServiceAccount, name: other, namespace: kube-system}]}

@@ -5,6 +5,6 @@ happens:
 patch:
 - {path: cluster-scoped-resources/core/nodes/elm-02.yaml, name: elm-02, merge: {metadata: {annotations: {ovn.kubernetes.io/tunnel_interface: ens224}}}}
 write:
-  rookdoctor/exec/kube-system/kube-ovn-cni-54s4w/cni-server/inspect_links.stdout: "link ens224 1500 up\nnetlink\nend\n"
+  rookdoctor/exec/rook-ceph/csi-cephfsplugin-ncf24/csi-cephfsplugin/inspect_links.stdout: "link ens224 1500 up\nnetlink\nend\n"
 expect:
   silent: [OVN017]

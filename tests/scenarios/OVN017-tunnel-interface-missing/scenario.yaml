@@ -5,7 +5,7 @@ happens:
 patch:
 - {path: cluster-scoped-resources/core/nodes/elm-02.yaml, name: elm-02, merge: {metadata: {annotations: {ovn.kubernetes.io/tunnel_interface: bond1}}}}
 write:
-  rookdoctor/exec/kube-system/kube-ovn-cni-54s4w/cni-server/inspect_links.stdout: "link ens224 1500 up\nnetlink\nend\n"
+  rookdoctor/exec/rook-ceph/csi-cephfsplugin-ncf24/csi-cephfsplugin/inspect_links.stdout: "link ens224 1500 up\nnetlink\nend\n"
 expect:
   finds:
   - {code: OVN017, says: ["tunnel_interface of Node elm-02 is bond1", "app=kube-ovn-cni"]}

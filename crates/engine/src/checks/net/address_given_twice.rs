@@ -8,6 +8,7 @@ use super::multus_networks;
 use crate::check::Answered;
 use crate::cluster::net::daemon_rows;
 use crate::cluster::net::networks::StorageNetwork;
+use crate::cure::records::SHOWN;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, optional};
 use crate::hop::records::{Book, books};
@@ -77,7 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(opened.blind))
 }
 
-/// The daemons that run on a network of whereabouts, whose pool does not name them. The pool may be older than a new pod.
+/// The first daemons on a network of whereabouts whose pool does not name them. The pool may be older than a new pod.
 fn unrecorded<'r>(books: &[Book<'_>], rows: &[&'r PodRow]) -> Vec<&'r PodRow> {
     let named = BTreeSet::from_iter(books.iter().flat_map(|book| {
         book.pool.allocated().filter_map(move |(.., it)| Some((&book.network.selection, it.podref.split_once('/')?.1)))
@@ -88,6 +89,7 @@ fn unrecorded<'r>(books: &[Book<'_>], rows: &[&'r PodRow]) -> Vec<&'r PodRow> {
     rows.iter()
         .copied()
         .filter(|row| row.is_well() && !row.has_started_within(time::FIRST_RETRIES) && lacks(row))
+        .take(SHOWN)
         .collect()
 }
 

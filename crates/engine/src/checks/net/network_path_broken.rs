@@ -60,8 +60,8 @@ check! {
     /// Ceph: "Network Configuration Reference". Kubernetes: "Debug Services".
     "NET027" "network-path-broken" Net,
     needs: [
-        Discovery, CephClusters, Nodes, DaemonSets, MonPods, MgrPods, OsdPods, CsiPods, NetworkAttachments, CephStatus, CephHealth,
-        OsdTree, OsdDump, OperatorPods, Logs, PodTables, Objects, Inspections,
+        Discovery, CephClusters, Nodes, MonPods, OsdPods, NetworkAttachments, CephStatus, CephHealth, OsdTree, OsdDump,
+        OperatorPods, Logs, Objects, Inspections,
     ],
     breaks: Paths,
 }

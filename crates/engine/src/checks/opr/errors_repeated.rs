@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
     let rows = grouped(log.lines.iter().filter_map(|line| Some((shape(error(&line.text).filter(is_other)?), line))));
     let repeats = |row: &Vec<&LogLine>| row.len() >= OFTEN && older(facts, row.first().and_then(|it| it.at), BURST);
-    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().map(without_stray).filter(repeats).collect();
+    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(|row| repeats(row) && !ends_with_stray(row)).collect();
     rows.retain(|row| row.last().is_some_and(|line| line.at.is_some() && !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
         return Ok(Answered::judged(others).blind(gaps));
@@ -127,16 +127,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// A few lines long after the retries had stopped do not continue them.
-fn without_stray(mut row: Vec<&LogLine>) -> Vec<&LogLine> {
+fn ends_with_stray(row: &[&LogLine]) -> bool {
     let is_close =
         |one: &&LogLine, next: &&LogLine| one.at.zip(next.at).is_none_or(|(a, b)| b.duration_since(a) < RETRIED);
-    if let [.., before, last] = Vec::from_iter(row.chunk_by(is_close).map(<[_]>::len))[..]
-        && before >= OFTEN
-        && last < OFTEN
-    {
-        row.truncate(row.len() - last);
-    }
-    row
+    let lengths = Vec::from_iter(row.chunk_by(is_close).map(<[_]>::len));
+    matches!(lengths[..], [.., before, last] if before >= OFTEN && last < OFTEN)
 }
 
 /// Only the errors that come first in this order are reported.

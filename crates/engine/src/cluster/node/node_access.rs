@@ -84,6 +84,12 @@ pub(crate) fn find<'s>(
             rows
         });
     }
+    // The images of these sidecars hold one program.
+    let has_shell = |it: &Access<'_>| !["driver-registrar", "csi-addons"].contains(&it.container.name.as_str());
     let pods = facts.each(rows?, |facts, row| facts.pod(&row.ns, &row.name))?;
-    Ok(pods.seen.into_iter().flat_map(|(_, pod)| Access::all_of(pod)).find(|access| is_suitable(*access)))
+    Ok(pods
+        .seen
+        .into_iter()
+        .flat_map(|(_, pod)| Access::all_of(pod))
+        .find(|access| has_shell(access) && is_suitable(*access)))
 }

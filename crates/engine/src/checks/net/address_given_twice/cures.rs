@@ -10,7 +10,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::kube::pods::{daemon_place, delete};
 use crate::cluster::names::some_of;
 use crate::cluster::net::networks::StorageNetwork;
-use crate::cure::records::{self, SHOWN, reassign};
+use crate::cure::records::{self, reassign};
 use crate::hop::records::{Book, Record};
 use crate::lang::clauses;
 use crate::objects::ceph::Osd;
@@ -61,6 +61,9 @@ pub(super) fn duplicate(
         }
         None => unread(pods),
     };
+    let summary_of_cure =
+        say!("{}. Before 0.6, the ip-reconciler of whereabouts causes this: then upgrade it", remedy.summary);
+    let remedy = if recorded.is_some() { Remedy { summary: summary_of_cure, ..remedy } } else { remedy };
     let finding = network.finding(Severity::Critical, summary, remedy).detail(address.to_string());
     let finding = placed(finding, network, pods.iter().map(|it| (*it, address)));
     finding.evidence(recorded.into_iter().flat_map(|(book, record, _)| records::evidence(book, record).take(1)))
@@ -97,8 +100,7 @@ pub(super) fn without_record<'p>(
     let pool = books.first().filter(|_| !held.is_empty())?.object();
     let summary = say!("{} has no record of the address of {}, so whereabouts may give it to another pod", pool, names);
     let remedy = Remedy::proved(say!("delete these pods one at a time: each new one gets an address with a record"));
-    let finding =
-        network.finding(Severity::Warning, summary, remedy.steps(held.iter().take(SHOWN).map(|(pod, _)| delete(pod))));
+    let finding = network.finding(Severity::Warning, summary, remedy.steps(held.iter().map(|(pod, _)| delete(pod))));
     let status = held.iter().take(3).map(|(pod, address)| status(network, pod, *address));
     let records = books.iter().flat_map(|book| book.records.iter().map(move |it| (book, it)));
     let of_others = records.filter(|(_, it)| held.iter().take(3).any(|(_, address)| it.address == *address));

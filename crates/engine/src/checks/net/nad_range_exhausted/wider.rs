@@ -108,7 +108,8 @@ fn taken(facts: &Facts<'_>, nad: &NetworkAttachment, span: &Span, node: &str) ->
     let next = step(span.last, 1);
     let of_others =
         others.flat_map(|it| [Some(it.first), Some(it.last), next.filter(|next| it.holds(*next))]).flatten();
-    let of_nodes = facts.nodes()?.iter().filter_map(|it| it.address.parse().ok());
+    let nodes = facts.nodes()?;
+    let of_nodes = nodes.iter().filter_map(|it| it.address.parse().ok());
     let ipam = nad.ipam();
     let gateway = ipam.routes.iter().map(|it| &it.gw).chain([&ipam.gateway]).filter_map(|it| it.parse().ok());
     let taken = of_hosts.into_iter().chain(of_others).chain(of_nodes).chain(gateway).chain([span.subnet.broadcast()]);

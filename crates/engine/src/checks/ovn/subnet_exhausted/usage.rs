@@ -73,6 +73,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             Mutation::Restart(Object::deployment(namespace(facts)?, CONTROLLER)).into(),
         );
         remedy.summary = say!("{}. If it stays full: {}", remedy.summary, finding.remedy.summary);
+        remedy.steps.extend(finding.remedy.steps.iter().cloned());
     } else if let Some(wider) = wider(facts, subnet, *net)? {
         // Running pods keep their mask, and so their broadcast address.
         let excluded = [subnet.spec.exclude_ips.clone(), vec![net.broadcast().to_string()]].concat();
