@@ -16,7 +16,7 @@ def attributes(data: bytes) -> "dict[int, bytes]":
 
 
 def dump(request: int, form: str) -> "list[tuple[tuple[int, ...], dict[int, bytes]]]":
-    found: "list[tuple[tuple[int, ...], dict[int, bytes]]]" = []
+    found: list[tuple[tuple[int, ...], dict[int, bytes]]] = []
     start = 16 + struct.calcsize(form)
     with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW) as kernel:
         kernel.send(struct.pack("IHHII", start, request, 0x301, 1, 0).ljust(start, b"\0"))

@@ -76,7 +76,7 @@ def with_snapshots(filesystem: str, names: "set[str]", table: "list[Any]") -> "s
     io.set_namespace("csi")
     end = time.time() + RETAINED_SECONDS
     sources = {source(io, it) if time.time() < end else "" for it in {it["ino"]: it["name"] for it in table}.values()}
-    return sources if sources <= names else names
+    return sources if sources.issubset(names) else names
 
 
 def subvolumes(filesystem: str) -> object:
