@@ -377,3 +377,14 @@ fn list_that_was_tested_in_part_is_not_verified() {
     };
     assert_eq!([false, true].map(says), [false, true]);
 }
+
+#[test]
+fn subvolume_of_the_same_name_in_another_group_hides_no_removal() {
+    const REMOVED: &str = "csi-vol-b3da38ce-2514-4fa0-b963-32e967b4589e";
+    let tree = edited(capture("subvolume-removed"), &["inspect_volume-lists.stdout"], |it| {
+        let list = &mut it["filesystems"]["shared"];
+        list["names"].as_array_mut().unwrap().push(REMOVED.into());
+        list["groups"] = json!({REMOVED: "rescue"});
+    });
+    assert!(Fixture::serve(tree).run("diagnose").says("CSI029"));
+}

@@ -14,7 +14,7 @@ patch:
 add:
   - path: namespaces/kube-system/whereabouts.cni.cncf.io/overlappingrangeipreservations.yaml
     objects:
-      - {apiVersion: whereabouts.cni.cncf.io/v1alpha1, kind: OverlappingRangeIPReservation, metadata: {name: 192.168.140.18, namespace: kube-system, creationTimestamp: "2026-02-15T07:00:00Z"}, spec: {containerid: 5be1d1cc7552b6d3ebde87ea055dbbf36faed410e266e1883c0060a3b5c18fa9, ifname: net1, podref: rook-ceph/rook-ceph-osd-1-798wnjcq9l-8xk2v}}
+      - {apiVersion: whereabouts.cni.cncf.io/v1alpha1, kind: OverlappingRangeIPReservation, metadata: {name: 192.168.140.18, uid: 6f0c1d52-3b1e-4c55-9a0e-000000000018, namespace: kube-system, creationTimestamp: "2026-02-15T07:00:00Z"}, spec: {containerid: 5be1d1cc7552b6d3ebde87ea055dbbf36faed410e266e1883c0060a3b5c18fa9, ifname: net1, podref: rook-ceph/rook-ceph-osd-1-798wnjcq9l-8xk2v}}
 expect:
   finds:
     - {code: NET015, severity: warning, says: ["still holds 3 addresses"]}

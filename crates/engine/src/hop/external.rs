@@ -73,8 +73,9 @@ fn daemons(facts: &Facts<'_>) -> Result<Vec<Daemon>, Gap> {
         Some((address.ip(), Daemon { kind: "osd", id: osd.osd.to_string(), address, is_required: true }))
     }));
     let classes = optional(facts.list::<StorageClass>(None, Select::all()))?.unwrap_or_default();
+    let named = BTreeSet::from_iter(classes.iter().filter_map(|it| it.parameters.get("fsName")));
     let mds = filesystems.into_iter().flat_map(|it| &it.filesystems).flat_map(|it| {
-        let is_required = classes.iter().any(|class| class.parameters.get("fsName") == Some(&it.mdsmap.fs_name));
+        let is_required = named.len() == 1 && named.contains(&it.mdsmap.fs_name);
         let active = it.mdsmap.info.values().filter(|it| it.state == "up:active");
         active.filter_map(move |it| {
             Some(Daemon { kind: "mds", id: it.name.clone(), address: preferred(&it.addrs)?, is_required })
@@ -112,7 +113,7 @@ impl<'s> Tried<'s> {
         (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
     }
 
-    /// Any mon will do for a client, and it needs only the MDS of a filesystem that a StorageClass names. A daemon that refuses alone may have just stopped.
+    /// Any mon will do for a client, and it needs each MDS of the filesystem if the StorageClasses name only one. A daemon that refuses alone may have just stopped.
     fn failed<'t>(&'t self, from: &'t Origin<'s>, kind: &str) -> Vec<Failure<'t, 's>> {
         let daemons = self.daemons.iter().filter(|it| it.kind == kind);
         let all = Vec::from_iter(daemons.filter_map(|to| Some((to, from.result(to.address)?))));

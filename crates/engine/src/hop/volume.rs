@@ -77,6 +77,11 @@ impl<'s> Volume<'s> {
         all.get(self.container).map(Option::as_ref)
     }
 
+    /// A subvolume of that name in another group is another one.
+    pub fn is_in(self, list: &VolumeList) -> bool {
+        list.names.contains(self.name) && list.groups.get(self.name).is_none_or(|it| Some(it.as_str()) == self.group)
+    }
+
     /// Asks Ceph for this one.
     pub fn exists(self, facts: &Facts<'_>) -> Result<bool, Gap> {
         facts.volume_exists(&format!("{}:{}", if self.kind == Backing::Image { "rbd" } else { "cephfs" }, self.spec()))

@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let Some(volume) = Volume::of(&facts.fresh(), pv)? else { continue };
         match volume.list(lists) {
             Some(Some(VolumeList { error: Some(error), .. })) if gaps.is_empty() => gaps.push(failed(pv, error)),
-            Some(Some(list)) if list.error.is_none() && !list.names.contains(volume.name) => {
+            Some(Some(list)) if list.error.is_none() && !volume.is_in(list) => {
                 missing.push(Missing { row, volume, is_in_trash: list.trash.contains(volume.name) });
             }
             Some(Some(list)) => is_complete &= !list.is_partial,

@@ -91,7 +91,8 @@ def subvolumes(filesystem: str) -> object:
             table = snapshots(filesystem)
             # Other names belong to applications, and stay in the pod.
             uuids = [it["name"][-36:] for it in table if re.search("[0-9a-f-]{36}$", it["name"])]
-            untested = with_snapshots(filesystem, untested, table)
+            if len(groups) > FEW:
+                untested = with_snapshots(filesystem, untested, table)
         except (rados.Error, ImportError):
             pass
     end = time.time() + RETAINED_SECONDS
@@ -103,7 +104,7 @@ def subvolumes(filesystem: str) -> object:
             # EAGAIN is a clone that is still being copied.
             if code in (0, -errno.ENOENT, -errno.EAGAIN):
                 untested.remove(name)
-    return {"names": list(groups), "snapshots": uuids, "is_partial": bool(untested)}
+    return {"names": list(groups), "groups": {name: it for name, it in groups.items() if it != "csi"}, "snapshots": uuids, "is_partial": bool(untested)}
 
 
 def attempt(work: "Callable[[str], object]", lists: "dict[str, object]", name: str) -> None:

@@ -26,6 +26,8 @@ pub struct VolumeLists {
 pub struct VolumeList {
     pub names: BTreeSet<String>,
     pub trash: BTreeSet<String>,
+    /// The group of each subvolume that is not in `csi`.
+    pub groups: BTreeMap<String, String>,
     /// The UUIDs of the snapshots in a filesystem, if they were listed.
     pub snapshots: Option<BTreeSet<String>>,
     /// A subvolume that was removed with its snapshots retained may be among the names.
