@@ -127,13 +127,8 @@ pub(crate) fn cure(facts: &Facts<'_>, hosts: &Hosts<'_>, difference: &Difference
             let theirs =
                 hosts.peers.iter().filter_map(|it| Some(format!("{} on {}", it.seen.tunnel.get(*key)?, it.name)));
             let evidence = seen(&format!("external_ids:{key}"), format!("{here}; {}", list(theirs)));
-            return tunnel(
-                facts,
-                hosts.own,
-                key,
-                right,
-                Cured { cause, remedy: Remedy::advice(say!("{}", "")), evidence },
-            );
+            let (cause, remedy) = tunnel(facts, hosts.own, key, right, cause)?;
+            return Ok(Cured { cause, remedy, evidence });
         }
     };
     let remedy = match *device == NODE_LINK {
@@ -191,19 +186,18 @@ pub(crate) fn without_tunnel_interface(facts: &Facts<'_>, node: &str) -> Result<
 }
 
 /// kube-ovn-cni sets the tunnel's end when it starts. The others come from ovs-ovn, whose restart would cut off the node.
-fn tunnel(facts: &Facts<'_>, own: Host<'_>, key: &str, right: &str, cured: Cured) -> Result<Cured, Gap> {
+fn tunnel(facts: &Facts<'_>, own: Host<'_>, key: &str, right: &str, cause: Text) -> Result<(Text, Remedy), Gap> {
     let (facts, node) = (&facts.fresh(), own.name);
     let annotated = optional(facts.object::<Node>("", node))?
         .flatten()
         .and_then(|it| it.metadata.annotations.get(TUNNEL_INTERFACE));
     let is_right = |name: &str| own.addresses().any(|(link, it)| link.name == name && it.to_string() == right);
-    let (cause, remedy) = match annotated {
-        Some(name) if key == ENCAP_IP && !is_right(name) => (
-            say!("{}; its annotation {} is {}", cured.cause, TUNNEL_INTERFACE, name),
-            without_tunnel_interface(facts, node)?,
-        ),
+    Ok(match annotated {
+        Some(name) if key == ENCAP_IP && !is_right(name) => {
+            (say!("{}; its annotation {} is {}", cause, TUNNEL_INTERFACE, name), without_tunnel_interface(facts, node)?)
+        }
         _ if key == ENCAP_IP => (
-            cured.cause,
+            cause,
             Remedy::proved(say!("restart kube-ovn-cni on {}, which sets up {} again", node, key))
                 .step(restart_cni(facts, node)?),
         ),
@@ -214,8 +208,7 @@ fn tunnel(facts: &Facts<'_>, own: Host<'_>, key: &str, right: &str, cured: Cured
             let setting = quoted(&format!("external_ids:{key}={right:?}"));
             let set = pod
                 .map(|it| format!("kubectl -n {ns} exec {} -c cni-server -- ovs-vsctl set open . {setting}", it.name));
-            (cured.cause, Remedy::proved(say!("set {} to {} on {}", key, right, node)).steps(set.map(Command::changes)))
+            (cause, Remedy::proved(say!("set {} to {} on {}", key, right, node)).steps(set.map(Command::changes)))
         }
-    };
-    Ok(Cured { cause, remedy, ..cured })
+    })
 }

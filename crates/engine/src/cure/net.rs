@@ -98,7 +98,7 @@ pub(crate) fn free_port(owner: &Owner<'_>) -> Remedy {
         RunsIn::Host(unit) => {
             let stop = unit.as_ref().map(|it| Command::disrupts(format!("systemctl disable --now {it}")));
             let stop = stop.or_else(|| owner.process.as_ref().map(|(pid, _)| Command::disrupts(format!("kill {pid}"))));
-            const NEEDED: [&str; 10] = ["k3s", "k0s", "rke2", "kube", "containerd", "docker", "crio", "user@", "systemd", "ssh"];
+            const NEEDED: [&str; 14] = ["ceph", "pve", "corosync", "etcd", "k3s", "k0s", "rke2", "kube", "containerd", "docker", "crio", "user@", "systemd", "ssh"];
             let names = [unit.as_deref(), owner.process.as_ref().map(|(_, name)| name.as_str())];
             let stop = stop.filter(|_| !names.into_iter().flatten().any(|name| NEEDED.iter().any(|it| name.contains(it))));
             Remedy::proved(say!("give that process another port, or stop it; the pod then starts on its own"))
@@ -109,5 +109,20 @@ pub(crate) fn free_port(owner: &Owner<'_>) -> Remedy {
             "move one of the two to another port; the pod then starts on its own. The process may belong to another pod, such as a CSI plugin, and stopping it would break that one: its cgroup shows whose it is"
         ))
         .step(look),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn service_that_the_cluster_needs_is_never_stopped() {
+        let steps = |unit: &str| {
+            let runs_in = RunsIn::Host(Some(format!("{unit}.service")));
+            free_port(&Owner { node: "a".into(), port: 3300, process: None, runs_in }).steps.len()
+        };
+        // The first step only reads.
+        assert_eq!(["ceph-mon@a", "pveproxy", "etcd", "kubelet", "nginx"].map(steps), [1, 1, 1, 1, 2]);
     }
 }

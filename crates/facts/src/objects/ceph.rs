@@ -1,6 +1,7 @@
 //! Answers of Ceph commands and admin sockets.
 
 mod filesystem;
+mod ok_to_stop;
 mod pg_state;
 
 use std::collections::{BTreeMap, HashMap};
@@ -10,6 +11,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 pub use filesystem::{Compat, FsDump, FsEntry, Mds, MdsMap};
+pub use ok_to_stop::OkToStop;
 
 /// `ceph status`
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -539,29 +541,6 @@ pub struct Crash {
     pub mgr_module: String,
     /// When someone archived it.
     pub archived: String,
-}
-
-/// `ceph osd ok-to-stop`
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub struct OkToStop {
-    pub ok_to_stop: bool,
-    pub num_not_ok_pgs: u64,
-    pub bad_become_inactive: Vec<String>,
-    pub bad_already_inactive: Vec<String>,
-    pub unknown_pgs: Vec<String>,
-    /// Ceph's reason for refusing.
-    pub reason: String,
-}
-
-impl OkToStop {
-    /// How many PGs it objects to, if all of them are inactive already. Such a PG may be in `bad_become_inactive` too.
-    pub fn only_inactive(&self) -> Option<usize> {
-        let inactive = std::collections::BTreeSet::from_iter(&self.bad_already_inactive);
-        let has_no_other =
-            self.unknown_pgs.is_empty() && self.bad_become_inactive.iter().all(|it| inactive.contains(it));
-        (has_no_other && !inactive.is_empty() && inactive.len() as u64 == self.num_not_ok_pgs).then_some(inactive.len())
-    }
 }
 
 /// The output of `ops` on a monitor's admin socket.
