@@ -197,6 +197,7 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
 /// Reads that show the first sign of a fault and that older bundles lack: see `docs/limits.md`.
 const UNRECORDED: &[(&str, &str)] = &[
     ("CEPH020", "log of rook-ceph/rook-ceph-rgw"),
+    ("NET027", "pods (status.phase=Pending"),
     ("NODE001", "leases"),
     ("NODE020", "ceph osd perf"),
     ("NODE020", "ceph osd tree"),

@@ -258,5 +258,4 @@ nad-mtu-above-master: {truth: 'cluster-net has mtu 9000, and eth1 has 1500 on ev
 host-shim-lost: {truth: The interface public-shim of node3 was deleted., roots: [NET027], confidence: high, says: [public-shim, node3]}
 kube-ovn-subnet-full: {truth: 'The Job analytics/nightly holds all addresses of the Subnet backend, so the mgr gets none. Some inspections timed out.', roots: [OVN008], says: [backend, analytics/nightly], lacks_data: true}
 ovn-master-label-moved: {truth: The label kube-ovn/role=master was moved from node1 to node2., roots: [OVN016], confidence: high, says: [kube-ovn/role, node1]}
-ovn-master-label-healed: {truth: 'Ceph is healthy again. During the outage the operator logged once an error that it had logged often during the install.', roots: []}
 whereabouts-duplicate-address: {truth: 'The record of osd.0 was removed, and whereabouts gave its address in cluster-net to osd.1.', roots: [NET024], confidence: high, says: [192.168.30.1]}

@@ -322,7 +322,7 @@ port/other-driver)
 *) echo "no such cut: $CUT" >&2; exit 1 ;;
 esac
 
-if [[ $request == osd ]]; then wait=5; else wait=30; fi
+wait=30
 harm() { echo "$harmful"; }
 
 inject() {

@@ -1,6 +1,6 @@
 //! Whether the cluster shows that an error which the operator no longer logs would not recur.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::goal;
 use super::operator_log::logged_resource;
@@ -20,6 +20,8 @@ const QUERIES: &[&str] = &[
     "failed to check cluster health",
     "failed to update maintenance noout",
 ];
+/// The operator asks for Ceph's status once a minute.
+const TWO_QUERIES: SignedDuration = SignedDuration::from_mins(2);
 /// Requests to the API server, and how they fail while it restarts.
 const API_REQUESTS: &[&str] = &["/api/v1/", "/apis/", "watch of ", "etcdserver"];
 const UNREACHABLE: &[&str] = &["connection re", "connection lost", "i/o timeout", "EOF", "etcdserver"];
@@ -51,7 +53,12 @@ pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Resu
             return goal::are_current(facts, &[Subject::daemons("mon")]);
         }
         // The operator has queried Ceph since, and written the answer to the API server.
-        return Ok(ceph.last_checked.parse().is_ok_and(|it: Timestamp| it > at) && !ceph.details.contains_key("error"));
+        let is_later = |time: &str, by| time.parse().is_ok_and(|it: Timestamp| it.duration_since(at) > by);
+        return Ok(match ceph.details.contains_key("error") {
+            false => is_later(&ceph.last_checked, SignedDuration::ZERO),
+            // A failed query turns the health to HEALTH_ERR, so those before that change were answered.
+            true => !ceph.previous_health.is_empty() && is_later(&ceph.last_changed, TWO_QUERIES),
+        });
     }
     let blamed = of_message::blamed(cluster, error);
     Ok(!blamed.is_empty() && goal::are_current(facts, &blamed)?)

@@ -7,6 +7,7 @@ pub(crate) mod events;
 pub(crate) mod failing_apps;
 pub(crate) mod fault;
 pub mod node_mounts;
+pub(crate) mod pending_mounts;
 pub mod pending_pvcs;
 pub(crate) mod pv_parameters;
 pub(crate) mod standalone_csi;

@@ -10,9 +10,10 @@ use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::mon::{ENDPOINTS, PREFIX, mons};
 use crate::cluster::net::networks::storage_networks;
 use crate::cluster::node::node_access::Access;
+use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::inspect::network::{Seen, Way};
 use crate::facts::tables::PodRow;
-use crate::facts::{Fact, Facts, Gap, Unknown, both, optional};
+use crate::facts::{Fact, Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::objects::kube::ConfigMap;
 use crate::time;
 
@@ -114,7 +115,8 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let of_kind = |kind, rows: Result<&'s [PodRow], Gap>| if is_wanted(kind) { optional(rows) } else { Ok(None) };
     let others: [_; 2] = both(of_kind("mgr", aside.mgr_pods()), of_kind("mds", aside.mds_pods()))?.into();
     let others = Vec::from_iter(others.into_iter().flatten().flatten().filter(|it| it.is_well() && is_usable(it)));
-    let filesystems = if is_wanted("mds") && !others.is_empty() { optional(aside.fs_dump()) } else { Ok(None) };
+    let has_mds = others.iter().any(|it| daemon_of(it).is_some_and(|it| it.as_daemon("mds").is_some()));
+    let filesystems = has_mds.then(|| aside.fs_dump().settled()).transpose();
     let open = |rows: &[&'s PodRow]| facts.each(rows.to_vec(), |facts, row| facts.pod(&row.ns, &row.name));
     let peers = peer_plugins(&aside, &from, &chosen)?;
     let clients = facts.each(from.iter().copied().chain(&peers), |facts, it| it.access(facts));
@@ -123,6 +125,8 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
         both(both(both(open(&chosen), open(&pairs)), open(&mon_rows)), both(open(&others), clients)),
         both(map, both(optional(facts.osd_dump()), filesystems)),
     )?;
+    let mut gaps = Vec::new();
+    let filesystems = filesystems.and_then(|it| known(it, &mut gaps));
     let listed = map.flatten().and_then(|map| map.data.get("data")).map_or("", String::as_str);
     let of_osds = hosts.seen.iter().filter(|(row, _)| row.status == "Running");
     let mut endpoints: Vec<Endpoint<'s>> = of_osds.flat_map(|(row, pod)| of_osd(row, pod, &networks, dump)).collect();
@@ -177,7 +181,8 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
         let pod = waiting.iter().find(|it| it.name == origin.access.pod.metadata.name);
         origin.requester = pod.map(|it| Requester::daemon(it));
     }
-    let mut unread = [results.blind, hosts.blind, pairs.blind, mon_pods.blind, others.blind, clients.blind].concat();
+    let mut unread =
+        [results.blind, hosts.blind, pairs.blind, mon_pods.blind, others.blind, clients.blind, gaps].concat();
     unread.retain(|it| match &it.fact {
         Fact::Inspect { pod, .. } | Fact::Object { name: pod, .. } => peers.iter().all(|it| it.pod.name != *pod),
         _ => true,

@@ -6,24 +6,27 @@ use std::net::SocketAddr;
 use super::Outcome;
 use super::connect::{OSD_NODES, Origin, key};
 use super::faults::{connects, is_lost};
-use super::requester::Requester;
+use super::requester::{Requester, Role};
+use crate::cluster::csi::pending_mounts::awaited_filesystems;
 use crate::cluster::mon::ENDPOINTS;
 use crate::facts::inspect::network::Way;
-use crate::facts::{Facts, Gap, Select, Unknown, both, optional};
-use crate::objects::ceph::Addresses;
-use crate::objects::kube::{ConfigMap, StorageClass};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
+use crate::objects::ceph::{Addresses, FsDump};
+use crate::objects::kube::ConfigMap;
 
 /// A daemon that Ceph reports as up, at one of its addresses.
 pub(crate) struct Daemon {
     pub kind: &'static str,
     pub id: String,
     pub address: SocketAddr,
-    /// No other daemon of its kind can stand in for it.
-    is_required: bool,
+    /// That of an MDS.
+    filesystem: Option<String>,
 }
 
 pub(crate) struct Tried<'s> {
     daemons: Vec<Daemon>,
+    /// Each node with the filesystems that its pods wait for.
+    awaited: BTreeSet<(&'s str, &'s str)>,
     pub origins: Vec<Origin<'s>>,
     pub unread: Vec<Unknown>,
 }
@@ -37,7 +40,14 @@ pub(crate) struct Failure<'t, 's> {
 
 /// One exec in each pod.
 pub(crate) fn connect<'s>(facts: &Facts<'s>, from: &[Requester<'s>]) -> Result<Tried<'s>, Gap> {
-    let (daemons, pods) = both(daemons(&facts.fresh()), facts.each(from, |facts, it| it.access(facts)))?;
+    let (aside, mut gaps) = (&facts.fresh(), Vec::new());
+    let mounts = from.iter().any(|it| it.role == Role::NodePlugin);
+    let awaited = if mounts { awaited_filesystems(aside).settled() } else { Ok(Ok(BTreeSet::new())) };
+    let ((awaited, filesystems), pods) =
+        both(both(awaited, aside.fs_dump().settled()), facts.each(from, |facts, it| it.access(facts)))?;
+    let awaited = known(awaited, &mut gaps).unwrap_or_default();
+    let filesystems = if awaited.is_empty() { filesystems.ok() } else { known(filesystems, &mut gaps) };
+    let daemons = daemons(aside, filesystems)?;
     let running = pods.seen.into_iter().filter_map(|(it, access)| Some((it, access?)));
     let results = facts.each(running, |facts, (requester, access)| {
         let needed = daemons.iter().filter(|it| requester.role.daemons().contains(&it.kind));
@@ -50,14 +60,13 @@ pub(crate) fn connect<'s>(facts: &Facts<'s>, from: &[Requester<'s>]) -> Result<T
         requester: Some(requester.clone()),
         is_peer: false,
     });
-    Ok(Tried { origins: origins.collect(), daemons, unread: [results.blind, pods.blind].concat() })
+    Ok(Tried { origins: origins.collect(), daemons, awaited, unread: [results.blind, pods.blind, gaps].concat() })
 }
 
 /// The mons in quorum, one OSD of each host, and the MDS that hold a rank.
-fn daemons(facts: &Facts<'_>) -> Result<Vec<Daemon>, Gap> {
+fn daemons(facts: &Facts<'_>, filesystems: Option<&FsDump>) -> Result<Vec<Daemon>, Gap> {
     let list = optional(facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS));
-    let ((quorum, list), (dump, filesystems)) =
-        both(both(facts.quorum_status(), list), both(optional(facts.osd_dump()), optional(facts.fs_dump())))?;
+    let ((quorum, list), dump) = both(both(facts.quorum_status(), list), optional(facts.osd_dump()))?;
     let list = list.flatten().and_then(|it| it.data.get("data")).map_or("", String::as_str);
     let listed =
         BTreeSet::<SocketAddr>::from_iter(list.split(',').filter_map(|it| it.split_once('=')?.1.trim().parse().ok()));
@@ -65,20 +74,18 @@ fn daemons(facts: &Facts<'_>) -> Result<Vec<Daemon>, Gap> {
     let mons = quorum.monmap.mons.iter().filter(|it| quorum.quorum.contains(&it.rank)).flat_map(|mon| {
         let all = mon.public_addrs.addrvec.iter().filter_map(|it| it.addr.parse::<SocketAddr>().ok());
         let used = all.filter(|it| listed.contains(it) || Some(*it) == preferred(&mon.public_addrs));
-        used.map(|address| Daemon { kind: "mon", id: mon.name.clone(), address, is_required: false })
+        used.map(|address| Daemon { kind: "mon", id: mon.name.clone(), address, filesystem: None })
     });
     let osds = dump.into_iter().flat_map(|it| &it.osds).filter(|it| it.up == 1).rev();
     let osds = BTreeMap::from_iter(osds.filter_map(|osd| {
         let address = preferred(&osd.public_addrs)?;
-        Some((address.ip(), Daemon { kind: "osd", id: osd.osd.to_string(), address, is_required: true }))
+        Some((address.ip(), Daemon { kind: "osd", id: osd.osd.to_string(), address, filesystem: None }))
     }));
-    let classes = optional(facts.list::<StorageClass>(None, Select::all()))?.unwrap_or_default();
-    let named = BTreeSet::from_iter(classes.iter().filter_map(|it| it.parameters.get("fsName")));
     let mds = filesystems.into_iter().flat_map(|it| &it.filesystems).flat_map(|it| {
-        let is_required = named.len() == 1 && named.contains(&it.mdsmap.fs_name);
         let active = it.mdsmap.info.values().filter(|it| it.state == "up:active");
-        active.filter_map(move |it| {
-            Some(Daemon { kind: "mds", id: it.name.clone(), address: preferred(&it.addrs)?, is_required })
+        active.filter_map(|mds| {
+            let filesystem = Some(it.mdsmap.fs_name.clone());
+            Some(Daemon { kind: "mds", id: mds.name.clone(), address: preferred(&mds.addrs)?, filesystem })
         })
     });
     Ok(mons.chain(osds.into_values().take(OSD_NODES)).chain(mds).collect())
@@ -113,7 +120,8 @@ impl<'s> Tried<'s> {
         (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
     }
 
-    /// Any mon will do for a client, and it needs each MDS of the filesystem if the StorageClasses name only one. A daemon that refuses alone may have just stopped.
+    /// Any mon will do for a client, but it needs each OSD, and each MDS of a filesystem that it waits for.
+    /// A daemon that refuses alone may have just stopped.
     fn failed<'t>(&'t self, from: &'t Origin<'s>, kind: &str) -> Vec<Failure<'t, 's>> {
         let daemons = self.daemons.iter().filter(|it| it.kind == kind);
         let all = Vec::from_iter(daemons.filter_map(|to| Some((to, from.result(to.address)?))));
@@ -121,7 +129,9 @@ impl<'s> Tried<'s> {
             let alike = all.iter().filter(|(other, _)| kind != "mon" || other.address.port() == to.address.port());
             let (have_all_failed, is_refused) =
                 (alike.clone().all(|it| !works(it.1)), !connects(result) && !is_lost(result));
-            if is_refused { have_all_failed && alike.count() > 1 } else { have_all_failed || to.is_required }
+            let is_required =
+                to.filesystem.as_deref().map_or(kind == "osd", |name| self.awaited.contains(&(from.node, name)));
+            if is_refused { have_all_failed && alike.count() > 1 } else { have_all_failed || is_required }
         };
         let failed = all.iter().copied().filter(|(to, result)| !works(result) && counts(to, result));
         failed.map(|(to, result)| Failure { from, to, result }).collect()

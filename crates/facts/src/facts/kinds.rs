@@ -226,6 +226,7 @@ kinds! {
     DISCOVERY_RESULT: local_storage::DiscoveryResult = "local.storage.openshift.io" "v1alpha1" "localvolumediscoveryresults" "LocalVolumeDiscoveryResult" true;
     CILIUM_NODE: cilium::CiliumNode = "cilium.io" "v2" "ciliumnodes" "CiliumNode" false;
     SUBNET: kube_ovn::Subnet = "kubeovn.io" "v1" "subnets" "Subnet" false;
+    OVN_IP: kube_ovn::Ip = "kubeovn.io" "v1" "ips" "IP" false;
     VPC: kube_ovn::Vpc = "kubeovn.io" "v1" "vpcs" "Vpc" false;
     PROVIDER_NETWORK: kube_ovn::ProviderNetwork = "kubeovn.io" "v1" "provider-networks" "ProviderNetwork" false;
 }
@@ -233,7 +234,6 @@ kinds! {
 /// Kinds on a storage path that no check reads. `capture --all` holds them.
 pub const UNCHECKED: &[Kind] = &[
     untyped("csiaddons.openshift.io", "v1alpha1", "reclaimspacejobs", "ReclaimSpaceJob", true),
-    untyped("kubeovn.io", "v1", "ips", "IP", false),
     untyped("kubeovn.io", "v1", "vlans", "Vlan", false),
     untyped("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false),
     untyped("", "v1", "limitranges", "LimitRange", true),

@@ -70,7 +70,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         OSD_LATENCIES => [CLIENT, AS_ADMIN, daemons::LIST_LATENCIES].concat(),
         HISTORY => history::READ.to_owned(),
         PROCESS => daemons::READ_PROCESS.to_owned(),
-        MOUNTS => inspect::compact(mounts::READ),
+        MOUNTS => mounts::script(),
         BUCKET => [CLIENT, gateway::AS_GATEWAY, gateway::READ_BUCKET].concat(),
         OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
         MON_LATENCY => daemons::TIME_MON.to_owned(),

@@ -99,6 +99,24 @@ fn is_count(value: &Value, zero: bool) -> bool {
     value.as_f64().or(text).is_some_and(|count| (count == 0.0) == zero)
 }
 
+/// The record of an address that is given out.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Ip {
+    pub metadata: Meta,
+    pub spec: IpSpec,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct IpSpec {
+    pub subnet: String,
+    pub namespace: String,
+    pub pod_name: String,
+    /// `StatefulSet` or `VirtualMachine`, whose addresses outlive their pods.
+    pub pod_type: String,
+}
+
 /// The network cards of the nodes that underlay networks leave by.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]

@@ -15,7 +15,7 @@ pub enum Owner {
 }
 
 const STORAGE_GROUPS: [&str; 3] = ["ceph.rook.io", "csi.ceph.io", "csiaddons.openshift.io"];
-const READ_WHOLE: [&str; 10] = [
+const READ_WHOLE: [&str; 11] = [
     "objectbucketclaims.objectbucket.io",
     "objectbuckets.objectbucket.io",
     "volumesnapshots.snapshot.storage.k8s.io",
@@ -24,6 +24,7 @@ const READ_WHOLE: [&str; 10] = [
     "overlappingrangeipreservations.whereabouts.cni.cncf.io",
     "localvolumediscoveryresults.local.storage.openshift.io",
     "subnets.kubeovn.io",
+    "ips.kubeovn.io",
     "vpcs.kubeovn.io",
     "provider-networks.kubeovn.io",
 ];

@@ -15,6 +15,7 @@ use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Proof, Remedy, Severity};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
 use crate::cluster::csi::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
+use crate::cluster::csi::pending_mounts::{bound_to, mounting};
 use crate::cluster::csi::{attaches, ceph_classes, driver_object, filesystem, is_exclusive};
 use crate::cluster::names::{class_objects, grouped, name_some};
 use crate::cure::csi_errors::Cause;
@@ -270,16 +271,6 @@ fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
     meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
 }
 
-/// Pods that are on a node and wait for a Ceph volume, and may still be in progress.
-pub(crate) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
-    let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
-    let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
-    let class_of = |pod: &Pod| bound_to(pod, volumes).find_map(|it| classes.get(it.storage_class.as_str()).copied());
-    let mut waiting = Vec::from_iter(pods.iter().filter(|it| !it.has_sandbox()));
-    waiting.sort_by_key(|it| std::cmp::Reverse(it.unready_since()));
-    Ok(waiting.into_iter().filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
-}
-
 /// Whether a volume of the pod is attached nowhere.
 fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], attachments: &[AttachmentRow]) -> bool {
     let mut own = bound_to(pod, volumes).filter(|it| it.storage_class == class.metadata.name);
@@ -325,10 +316,4 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         used_twice::explain(facts, pod, &rows, finding.at(rows.iter().map(|it| Place::Volume(it.claim.clone()))))
     })?;
     Ok(findings.seen.into_iter().map(|(_, finding)| finding).collect())
-}
-
-/// The volumes of a pod's PVCs.
-fn bound_to<'v>(pod: &Pod, volumes: &'v [VolumeRow]) -> impl Iterator<Item = &'v VolumeRow> + use<'v> {
-    let pvcs = Vec::from_iter(pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)));
-    volumes.iter().filter(move |it| pvcs.contains(&it.claim))
 }

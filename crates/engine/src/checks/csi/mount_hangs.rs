@@ -19,8 +19,8 @@ check! {
     /// A mounted Ceph volume does not respond, or its I/O is stuck on an OSD.
     ///
     /// # What it looks at
-    /// Whether each mounted Ceph volume answers statfs within three seconds, from the CSI node plugin on up to eight nodes. Where
-    /// debugfs is mounted, also whether a kernel client has had the same OSD request open for that long. If its pod is
+    /// Whether each mounted Ceph volume answers statfs within three seconds, from the CSI node plugin on up to eight nodes. Also
+    /// whether ceph-fuse, or where debugfs is mounted a kernel client, has had an OSD request open for that long. If its pod is
     /// Ready and that OSD reports slow commits, the disk is busy: that is information, and NODE020 compares it with its peers.
     ///
     /// # Why it matters

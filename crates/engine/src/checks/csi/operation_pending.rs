@@ -1,6 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::mount_failing::mounting;
 use super::provisioning_failing::old_provisioner::FLEX;
 use super::snapshot_failing;
 use super::volume_operation_failing::expanding;
@@ -11,6 +10,7 @@ use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::opr::reconcile_failing::unfinished_resources;
 use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::events::pvcs_named;
+use crate::cluster::csi::pending_mounts::mounting;
 use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::names::name_some;
 use crate::cluster::rook::daemons::rook_pods;

@@ -5,10 +5,11 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::ovn::app_of;
 use crate::cure::refusal::bind;
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::findings::sandbox::failures;
 use crate::objects::kube::{ClusterRole, ClusterRoleBinding};
 use crate::products::kube_ovn::CNI;
+use crate::reads::if_available;
 use crate::say;
 
 check! {
@@ -51,7 +52,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         sets.iter().copied().chain(controller).map(|(it, role)| (it.metadata.namespace.as_str(), role)),
     );
     let aside = facts.fresh();
-    let Some(bindings) = optional(aside.list::<ClusterRoleBinding>(None, Select::all()))?.filter(|it| !it.is_empty())
+    let Some(bindings) =
+        if_available(aside.list::<ClusterRoleBinding>(None, Select::all()))?.filter(|it| !it.is_empty())
     else {
         return Ok(Answered::NotApplicable("the ClusterRoleBindings were not read"));
     };

@@ -85,6 +85,12 @@ pub(crate) fn tested<'s>(facts: &Facts<'s>) -> Result<Tested<'s>, Gap> {
     Ok(Tested { probed: probed.transpose()?, has_daemon_symptom: suspects.is_some(), waiting })
 }
 
+/// Whether a daemon or a request has a symptom that the network can cause.
+pub(crate) fn waits_for_network(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let (daemons, waiting) = both(daemons(facts), waiting(facts))?;
+    Ok(daemons.is_some() || !waiting.requesters.is_empty())
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return external::run(facts);

@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
     let rows = grouped(log.lines.iter().filter_map(|line| Some((shape(error(&line.text).filter(is_other)?), line))));
     let repeats = |row: &Vec<&LogLine>| row.len() >= OFTEN && older(facts, row.first().and_then(|it| it.at), BURST);
-    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(|row| repeats(row) && !ends_with_stray(row)).collect();
+    let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
     rows.retain(|row| row.last().is_some_and(|line| line.at.is_some() && !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
         return Ok(Answered::judged(others).blind(gaps));
@@ -82,6 +82,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
     for row in rows {
+        if ends_with_stray(&row) && !index.would_recur(&aside, &row[row.len() - 1].text)? {
+            continue;
+        }
         // An OBC that is being created or deleted has a finding of its own.
         let obc = row.last().and_then(|line| of_message::owner(&line.text)).filter(|it| it.is(kinds::BUCKET_CLAIM));
         let obc = obc.map(|it| optional(metadata::find(facts, &it))).transpose()?.flatten();
@@ -126,7 +129,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged([finding].into_iter().chain(others).collect()).blind(gaps))
 }
 
-/// A few lines long after the retries had stopped do not continue them.
+/// A few lines long after the retries had stopped do not continue them, unless the next attempt would fail too.
 fn ends_with_stray(row: &[&LogLine]) -> bool {
     let is_close =
         |one: &&LogLine, next: &&LogLine| one.at.zip(next.at).is_none_or(|(a, b)| b.duration_since(a) < RETRIED);

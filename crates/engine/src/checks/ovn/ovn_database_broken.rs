@@ -32,7 +32,8 @@ check! {
     /// database that is corrupt, inconsistent, stuck joining the others, on a full disk, or that lists a member under
     /// an address it does not have. And always the last fifteen minutes of the kube-ovn-controller leader's log:
     /// `inconsistent data`, and `lsp lost for pod`. The controller also logs that once after its start for ports that
-    /// exist, so each such port is looked up in the northbound database.
+    /// exist, so each such port is looked up in the northbound database. So are those of all of Rook's pods, while one
+    /// of them is not Ready or a request to Ceph waits.
     ///
     /// # Why it matters
     /// A database in this state accepts no new port, or never recovers on its own. A running pod whose port was lost,
@@ -85,19 +86,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_member = |pod: &&Pod| !misplaced.iter().any(|it| std::ptr::eq(*it, *pod));
     let suspects: Vec<&Pod> =
         pods.iter().filter(is_member).filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
-    let lost = leader.map(|(pod, log)| lost_ports::find(facts, pods, (ns, pod), log)).transpose();
-    let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
-    let (mut broken, unread) = broken;
-    gaps.extend(unread);
+    let lost = lost_ports::find(facts, ns, pods, leader);
+    let ((mut broken, unread), (lost, untested)) =
+        both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
+    gaps.extend(unread.into_iter().chain(untested));
     let refused = leader.and_then(|(pod, log)| Some((pod, *recent(facts, log, "inconsistent data").last()?)));
     broken.extend(refused.and_then(|(pod, line)| Broken::of(Evidence::log(ns, pod, "kube-ovn-controller", line), "")));
     let total = leaderless && !starting || refused.is_some();
-    let mut findings: Vec<Finding> = database(central_object(ns, pods), &broken, total).into_iter().collect();
-    if let Some((lost, unread)) = lost {
-        findings.extend(lost);
-        gaps.extend(unread);
-    }
-    Ok(Answered::judged(findings).blind(gaps))
+    let findings = database(central_object(ns, pods), &broken, total).into_iter().chain(lost);
+    Ok(Answered::judged(findings.collect()).blind(gaps))
 }
 
 /// The suspects' database messages, current or from before their last exit, and their probe output.

@@ -1,3 +1,4 @@
+mod records;
 mod usage;
 
 use crate::check;
@@ -17,7 +18,7 @@ check! {
     /// # What it looks at
     /// The counts in the status of Kube-OVN's Subnets (`v4availableIPs`, `v6availableIPs`): those that have no free
     /// address, and the pods stuck with `no address allocated to pod` that would get their address from them. The
-    /// pods of all namespaces show who holds the addresses, and how many no pod has.
+    /// pods of all namespaces show who holds the addresses, and the IP objects which are leaked or kept for others.
     ///
     /// # Why it matters
     /// A new pod gets no address, and stays in ContainerCreating until another releases one. Running pods keep theirs,

@@ -1,9 +1,11 @@
 //! The mounts of Ceph volumes on a node, and how each answers statfs. No file on a volume is opened.
 
 use crate::facts::inspect::node::Space;
-use crate::facts::inspect::script;
+use crate::facts::inspect::{compact, script};
 
-pub(super) const READ: &str = include_str!("mounts.sh");
+pub(super) fn script() -> String {
+    format!("fuse='{}'\n{}", compact(include_str!("fuse_requests.py")), compact(include_str!("mounts.sh")))
+}
 
 /// A volume as one pod has it mounted.
 #[derive(Clone, Debug)]
@@ -24,7 +26,7 @@ pub enum MountState {
     Fails(String),
     /// No answer within three seconds.
     Hangs,
-    /// Its kernel client has waited for this OSD for three seconds.
+    /// Its client has waited for this OSD for three seconds.
     WaitsForOsd(i64),
 }
 

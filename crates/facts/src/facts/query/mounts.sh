@@ -1,4 +1,4 @@
-# Prints the mounts of Ceph volumes, the answer of each to statfs, and the kernel clients that wait for an OSD.
+# Prints the mounts of Ceph volumes, the answer of each to statfs, and the clients that wait for an OSD. `$fuse` is fuse_requests.py.
 # It runs in a CSI node plugin, which may have only a shell and coreutils. See inspect/script.rs for `reap` and `require`.
 # shellcheck shell=sh
 require sleep sort stat tail uniq
@@ -55,6 +55,9 @@ print_answer() {
 }
 
 stuck_requests &
+set -- /run/ceph/*-client.*.asok
+# shellcheck disable=SC2154
+[ -S "$1" ] && exec python3 -I -S -c "$fuse" "$@" &
 earlier=
 for process in /proc/[0-9]*; do
     read -r name <"$process/comm" && [ "$name" = stat ] && earlier="$earlier ${process##*/}"
@@ -79,6 +82,7 @@ while read -r device directory type options _; do
     esac
     client=-
     [ "$type" = ceph ] && client=cephfs
+    [ "$type" = fuse.ceph-fuse ] && client=${volume##*/}
     file=/sys/bus/rbd/devices/${device#/dev/rbd}/client_id
     [ -e "$file" ] && read -r client <"$file"
     echo "mount $id $mode $client"

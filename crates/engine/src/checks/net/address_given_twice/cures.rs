@@ -61,9 +61,6 @@ pub(super) fn duplicate(
         }
         None => unread(pods),
     };
-    let summary_of_cure =
-        say!("{}. Before 0.6, the ip-reconciler of whereabouts causes this: then upgrade it", remedy.summary);
-    let remedy = if recorded.is_some() { Remedy { summary: summary_of_cure, ..remedy } } else { remedy };
     let finding = network.finding(Severity::Critical, summary, remedy).detail(address.to_string());
     let finding = placed(finding, network, pods.iter().map(|it| (*it, address)));
     finding.evidence(recorded.into_iter().flat_map(|(book, record, _)| records::evidence(book, record).take(1)))

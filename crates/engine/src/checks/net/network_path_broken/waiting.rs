@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 
 use crate::check::ObjectRef;
 use crate::checks::ceph::bucket_claim_pending::unbound;
-use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
 use crate::checks::opr::reconcile_failing::unfinished_resources;
 use crate::cluster::csi::config::is_own;
+use crate::cluster::csi::pending_mounts::mounting;
 use crate::cluster::csi::pending_pvcs::unprovisioned;
 use crate::facts::{Facts, Gap, Unknown};
 use crate::hop::requester::{Requester, node_plugin, operator, provisioners};

@@ -1,64 +1,96 @@
-//! Running pods without a port in the northbound database. The controller's log suggests them, and the database decides.
+//! Running pods without a port in the northbound database: all of Rook's, and those that the controller's log names.
 
 use std::collections::BTreeMap;
 
 use super::recent;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::net::network_path_broken::waits_for_network;
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
 use crate::checks::ovn::ovn_central_down::leads;
 use crate::cluster::kube::pods::{daemon_place, delete};
-use crate::facts::{Facts, Gap, Log, LogLine, Settled, Unknown};
+use crate::cluster::rook::daemons::rook_pods;
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Log, LogLine, Settled, Unknown, both, kinds, optional};
 use crate::objects::kube::Pod;
+use crate::reads::has_failed;
 use crate::say;
 
 const LOST: &str = "lsp lost for pod ";
+/// kube-ovn-controller sets it on a pod when it has made its port on the default network.
+const ALLOCATED: &str = "ovn.kubernetes.io/allocated";
 /// The pods that get a command.
 const SHOWN: usize = 5;
 
-struct Suspect<'s> {
+struct Lost<'s> {
     /// `<pod>.<namespace>`, with a provider behind it for that of a NAD.
-    port: &'s str,
+    port: String,
     pod: &'s Pod,
-    line: &'s LogLine,
+    line: Option<&'s LogLine>,
 }
 
-/// `controller` is the namespace and the name of the pod that wrote the log.
+/// `log` is that of the controller's leader, with the name of its pod.
 pub(super) fn find<'s>(
     facts: &Facts<'s>,
+    ns: &str,
     central: &[Pod],
-    controller: (&str, &str),
-    log: &'s Log,
+    log: Option<(&str, &'s Log)>,
 ) -> Result<(Option<Finding>, Vec<Unknown>), Gap> {
-    let (mut suspects, mut unread) = suspects(facts, log)?;
+    let rows = optional(unwell_cluster_pods(&facts.fresh()));
+    let (rows, (mut lost, mut unread)) = both(rows, logged(facts, log.map(|(_, it)| it)))?;
+    let rows = rows.unwrap_or_default();
     // Without a leader the database is the fault, and a new pod would get no port either.
-    let Some(leader) = central.iter().find(|it| leads(it, "ovn-nb-leader")).filter(|_| !suspects.is_empty()) else {
-        return Ok((None, unread));
-    };
-    match facts.ovn_ports(leader).settled()? {
-        Ok(ports) => suspects.retain(|it| !ports.contains(it.port)),
+    let leader = central.iter().find(|it| leads(it, "ovn-nb-leader"));
+    let Some(leader) = leader.filter(|_| !lost.is_empty() || !rows.is_empty()) else { return Ok((None, unread)) };
+    let ports = match facts.ovn_ports(leader).settled()? {
+        Ok(ports) => ports,
         Err(unknown) => {
-            unread.push(unknown);
+            unread.extend(Some(unknown).filter(|it| !lost.is_empty() || has_failed(it)));
             return Ok((None, unread));
         }
-    }
-    Ok((finding(facts, leader, controller, suspects)?, unread))
+    };
+    lost.retain(|it| !ports.contains(&it.port));
+    let rows = rows.into_iter().map(|row| (row, format!("{}.{}", row.name, row.ns)));
+    let opened = facts.each(rows.filter(|(_, port)| !ports.contains(port)), |facts, (row, _)| {
+        // Read after the ports: one that has ended meanwhile has rightly lost its own.
+        let (pod, later) = both(facts.object::<Pod>(&row.ns, &row.name), facts.whole(kinds::POD, &row.ns, &row.name))?;
+        let stays = later.is_some_and(|it| it["metadata"]["deletionTimestamp"].is_null());
+        Ok(pod.filter(|it| stays && runs(it) && it.metadata.annotations.get(ALLOCATED).is_some_and(|it| it == "true")))
+    })?;
+    lost.extend(opened.seen.into_iter().filter_map(|((_, port), pod)| Some(Lost { port, pod: pod?, line: None })));
+    unread.extend(opened.blind);
+    Ok((finding(facts, leader, (ns, log.map_or("", |(pod, _)| pod)), lost)?, unread))
+}
+
+/// Rook's pods on the pod network, if one of them or a request to Ceph has a symptom.
+fn unwell_cluster_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
+    let ((pods, operator), (nodes, waits)) =
+        both(both(rook_pods(facts), facts.operator_pods()), both(facts.nodes(), optional(waits_for_network(facts))))?;
+    let has_port = |row: &&PodRow| {
+        ["Running", "CrashLoopBackOff"].contains(&row.status.as_str()) && nodes.iter().all(|it| it.address != row.ip)
+    };
+    let rows = Vec::from_iter(pods.rows.into_iter().chain(operator).filter(has_port));
+    Ok(if waits == Some(true) || rows.iter().any(|it| !it.is_well()) { rows } else { Vec::new() })
+}
+
+fn runs(pod: &Pod) -> bool {
+    pod.metadata.deletion_timestamp.is_none() && pod.status.phase == "Running"
 }
 
 /// The running pods that the log has named lately, each with its last line.
-fn suspects<'s>(facts: &Facts<'s>, log: &'s Log) -> Result<(Vec<Suspect<'s>>, Vec<Unknown>), Gap> {
-    let lines = recent(facts, log, LOST).into_iter();
+fn logged<'s>(facts: &Facts<'s>, log: Option<&'s Log>) -> Result<(Vec<Lost<'s>>, Vec<Unknown>), Gap> {
+    let lines = log.into_iter().flat_map(|log| recent(facts, log, LOST));
     let ports: BTreeMap<&str, &LogLine> = lines.filter_map(|line| Some((port(&line.text)?, line))).collect();
     let opened = facts.each(ports, |facts, (port, _)| {
         let mut parts = port.split('.');
         let (name, ns) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
         facts.object::<Pod>(ns, name)
     })?;
-    let is_same_pod = |Suspect { pod, line, .. }: &Suspect<'_>| {
-        let is_older = pod.metadata.creation_timestamp.zip(line.at).is_some_and(|(created, logged)| created < logged);
-        is_older && pod.metadata.deletion_timestamp.is_none() && pod.status.phase == "Running"
-    };
-    let suspects = opened.seen.into_iter().filter_map(|((port, line), pod)| Some(Suspect { port, pod: pod?, line }));
-    Ok((suspects.filter(is_same_pod).collect(), opened.blind))
+    let named = opened.seen.into_iter().filter_map(|((port, line), pod)| {
+        let pod =
+            pod.filter(|it| runs(it) && it.metadata.creation_timestamp.zip(line.at).is_some_and(|(a, b)| a < b))?;
+        Some(Lost { port: port.to_owned(), pod, line: Some(line) })
+    });
+    Ok((named.collect(), opened.blind))
 }
 
 /// The port that the controller misses; those of nodes have no dot.
@@ -71,7 +103,7 @@ fn finding(
     facts: &Facts<'_>,
     leader: &Pod,
     (ns, controller): (&str, &str),
-    mut lost: Vec<Suspect<'_>>,
+    mut lost: Vec<Lost<'_>>,
 ) -> Result<Option<Finding>, Gap> {
     let cluster = facts.cluster()?;
     let is_of_rook = |pod: &Pod| [&cluster.ns, &cluster.operator_ns].contains(&&pod.metadata.namespace);
@@ -94,13 +126,13 @@ fn finding(
     let remedy = Remedy::proved(say!(
         "delete these pods one at a time, so that they are recreated with a port; monitors and OSDs only while quorum holds and PGs are active without them"
     ));
-    let missing = format!("has no {}", Vec::from_iter(lost.iter().take(SHOWN).map(|it| it.port)).join(", "));
+    let missing = format!("has no {}", Vec::from_iter(lost.iter().take(SHOWN).map(|it| it.port.as_str())).join(", "));
     let finding = Finding::new(severity, first, summary, remedy.steps(steps))
         .also(objects)
         .at(lost.iter().filter_map(|it| daemon_place(it.pod)))
-        .since(lost.iter().filter_map(|it| it.line.at).min())
+        .since(lost.iter().filter_map(|it| it.line?.at).min())
         .evidence([Evidence::field(&ObjectRef::pod(leader), "Logical_Switch_Port", missing)])
-        .evidence(lost.iter().take(3).map(|it| Evidence::log(ns, controller, CONTROLLER, it.line)));
+        .evidence(lost.iter().filter_map(|it| Some(Evidence::log(ns, controller, CONTROLLER, it.line?))).take(3));
     Ok(Some(finding))
 }
 

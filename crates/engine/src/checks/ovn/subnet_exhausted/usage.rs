@@ -6,6 +6,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use ipnet::IpNet;
 use serde_json::json;
 
+use super::records::{Unheld, unheld};
 use crate::action::{Mutation, Object};
 use crate::check::{Cause, Finding, Remedy, Text};
 use crate::checks::net::nad_overlaps_cluster_network::own_networks::own_networks;
@@ -16,7 +17,7 @@ use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::findings::sandbox::attachments;
 use crate::objects::kube::Pod;
-use crate::objects::kube_ovn::Subnet;
+use crate::objects::kube_ovn::{Ip, Subnet};
 use crate::objects::multus::interfaces;
 use crate::products::kube_ovn::CNI;
 use crate::say;
@@ -33,6 +34,8 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
         !pod.spec.host_network && !has_ended && all.any(|it| it.parse::<IpAddr>().is_ok_and(|it| net.contains(&it)))
     };
     let held = Vec::from_iter(pods.into_iter().flatten().filter(has_address));
+    let unheld = pods.map(|pods| optional(unheld(facts, subnet, pods, &held))).transpose()?.flatten();
+    let Unheld { leaked, kept } = unheld.unwrap_or_default();
     let counted = subnet.status.v4_using.to_string().trim_matches('"').parse::<f64>().unwrap_or_default() as usize;
     let excluded =
         Vec::from_iter(subnet.spec.exclude_ips.iter().filter(|it| it.contains("..") && **it != subnet.spec.gateway));
@@ -41,6 +44,15 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
         ([], namespaces) => Some(say!("it serves the namespaces {}", some_of(namespaces, 4))),
         _ => Some(holders(held.iter().map(|it| holder(it)))),
     });
+    let names = |ips: &[&Ip]| some_of(ips.iter().map(|it| &it.metadata.name), 2);
+    // A few are those of pods that have just ended, and would not make room for long.
+    let is_leaking = !leaked.is_empty() && leaked.len() * 10 >= counted;
+    if !leaked.is_empty() {
+        clauses.push(say!("{} are held for pods that no longer exist: {}", leaked.len(), names(&leaked)));
+    }
+    if !kept.is_empty() {
+        clauses.push(say!("{} are kept without a pod: {}", kept.len(), names(&kept)));
+    }
     let mut remedy = finding.remedy.clone();
     let object = Object::new(&kinds::SUBNET.resource(), "", &subnet.metadata.name);
     let mut first = |does: Text, step: Command| {
@@ -64,8 +76,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             say!("take the ranges out of excludeIps of {}", subnet.metadata.name),
             Command::from(patch).when("if nothing else uses the excluded addresses"),
         );
-    } else if pods.is_some() && counted > held.len() && counted >= 2 * held.len() {
-        clauses.push(say!("no pod has the other {}", counted - held.len()));
+    } else if is_leaking {
         first(
             say!(
                 "restart kube-ovn-controller, which collects the addresses of deleted pods when it starts. It keeps those of StatefulSets, virtual machines and Vips"
