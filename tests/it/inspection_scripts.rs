@@ -1,7 +1,9 @@
 //! The scripts that run in pods, in an image that has only a shell and coreutils.
 
 use std::fs;
+use std::io::{BufRead, BufReader, Write};
 use std::os::unix::fs::{PermissionsExt, symlink};
+use std::os::unix::net::UnixListener;
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -77,7 +79,8 @@ impl Image {
         let root = self.0.path().display();
         let words = command
             .iter()
-            .map(|it| it.replace("/proc", &format!("{root}/proc")).replace("/sys/", &format!("{root}/sys/")));
+            .map(|it| it.replace("/proc", &format!("{root}/proc")).replace("/sys/", &format!("{root}/sys/")))
+            .map(|it| it.replace("/run/ceph", &format!("{root}/run/ceph")));
         let init = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/inspections/init.py");
         let output =
             Command::new("python3").current_dir(&self.0).arg(init).arg(self.path("bin")).args(words).output().unwrap();
@@ -116,6 +119,31 @@ fn hung_mount_lacks_only_its_own_answer() {
     for image in Image::all() {
         image.stub("stat", &format!("case $4 in */a/mount) {HANG};; */b/mount) echo 'stat: x: Permission denied' >&2;; *) echo 1 1 1 0 0;; esac"));
         assert_eq!(image.answers(), ["b", "c"]);
+    }
+}
+
+#[test]
+fn ceph_fuse_is_stuck_on_the_osd_of_its_oldest_request() {
+    needs!("python3");
+    for (image, (age, expected)) in Image::all().iter().zip([(600, Some("stuck b osd7")), (5, None)]) {
+        image.install("python3");
+        let mounts = [("0:9", "/staged".to_owned()), ("0:8", image.mount("a")), ("0:9", image.mount("b"))];
+        image.write("proc/self/mountinfo", &mounts.map(|(device, at)| format!("1 1 {device} / {at} rw\n")).concat());
+        let socket = UnixListener::bind(image.path("run/ceph/ceph-client.a.asok")).unwrap();
+        let answers = [
+            json!({"ops": [{"osd": 1, "age": 4}, {"osd": 7, "age": age}]}),
+            json!({"metadata": {"mount_point": "/staged"}}),
+        ];
+        std::thread::spawn(move || {
+            for (stream, answer) in socket.incoming().zip(answers.map(|it| it.to_string())) {
+                let mut stream = stream.unwrap();
+                BufReader::new(&stream).skip_until(0).unwrap();
+                stream
+                    .write_all(&[&u32::try_from(answer.len()).unwrap().to_be_bytes(), answer.as_bytes()].concat())
+                    .unwrap();
+            }
+        });
+        assert_eq!(image.run(&query("mounts")).stdout.lines().find(|it| it.starts_with("stuck")), expected);
     }
 }
 

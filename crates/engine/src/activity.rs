@@ -17,6 +17,7 @@ pub(crate) use daemons::of_crashes;
 pub(crate) use events::{is_mount_error_over, is_reconciled_since, last_edit_or_success, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
+pub(crate) use repaired::is_query;
 pub(crate) use retries::still_retried;
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};

@@ -70,6 +70,7 @@ pub static ALL: &[&Check] = &[
     &net::node_cut_off::CHECK,
     &net::network_path_broken::CHECK,
     &net::network_account_unbound::CHECK,
+    &net::whereabouts_down::CHECK,
     &ovn::ovn_central_down::CHECK,
     &ovn::ovs_ovn_unhealthy::CHECK,
     &ovn::kube_ovn_cni_unhealthy::CHECK,

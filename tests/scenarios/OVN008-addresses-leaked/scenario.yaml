@@ -16,11 +16,11 @@ add:
         status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
   - path: cluster-scoped-resources/kubeovn.io/ips.yaml
     objects:
-      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-0.kube-system}, spec: {subnet: infra, namespace: kube-system, podName: db-0, podType: ""}}
-      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-1.kube-system}, spec: {subnet: infra, namespace: kube-system, podName: db-1, podType: ""}}
-      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-2.kube-system}, spec: {subnet: infra, namespace: kube-system, podName: db-2, podType: ""}}
-      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-3.kube-system}, spec: {subnet: infra, namespace: kube-system, podName: db-3, podType: ""}}
-      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-4.kube-system}, spec: {subnet: infra, namespace: kube-system, podName: db-4, podType: ""}}
+      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-0.kube-system, labels: {ovn.kubernetes.io/subnet: infra}}, spec: {v4IpAddress: 10.50.0.2, namespace: kube-system, podName: db-0, podType: ""}}
+      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-1.kube-system, labels: {ovn.kubernetes.io/subnet: infra}}, spec: {v4IpAddress: 10.50.0.3, namespace: kube-system, podName: db-1, podType: ""}}
+      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-2.kube-system, labels: {ovn.kubernetes.io/subnet: infra}}, spec: {v4IpAddress: 10.50.0.4, namespace: kube-system, podName: db-2, podType: ""}}
+      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-3.kube-system, labels: {ovn.kubernetes.io/subnet: infra}}, spec: {v4IpAddress: 10.50.0.5, namespace: kube-system, podName: db-3, podType: ""}}
+      - {apiVersion: kubeovn.io/v1, kind: IP, metadata: {name: db-4.kube-system, labels: {ovn.kubernetes.io/subnet: infra}}, spec: {v4IpAddress: 10.50.0.6, namespace: kube-system, podName: db-4, podType: ""}}
 expect:
   finds:
     - {code: OVN008, never: ['delete ips'], says: ["5 are held for pods that no longer exist", "rollout restart deploy"]}

@@ -26,6 +26,10 @@ const TWO_QUERIES: SignedDuration = SignedDuration::from_mins(2);
 const API_REQUESTS: &[&str] = &["/api/v1/", "/apis/", "watch of ", "etcdserver"];
 const UNREACHABLE: &[&str] = &["connection re", "connection lost", "i/o timeout", "EOF", "etcdserver"];
 
+pub(crate) fn is_query(error: &str) -> bool {
+    QUERIES.iter().any(|it| error.contains(it))
+}
+
 /// False if it is not known what the error needed. That a ServiceAccount exists does not show its permissions.
 pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<bool, Gap> {
     let has = |signs: &[&str]| signs.iter().any(|it| error.contains(it));
@@ -46,10 +50,10 @@ pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Resu
         return Ok(false);
     }
     // ACC006 reads from the cluster whether a webhook is still dead.
-    if has(QUERIES) || has(&["failed calling webhook"]) || (has(API_REQUESTS) && has(UNREACHABLE)) {
+    if is_query(error) || has(&["failed calling webhook"]) || (has(API_REQUESTS) && has(UNREACHABLE)) {
         let ceph = &facts.ceph_cluster()?.status.ceph;
         // The operator queries a new cluster before it has mons, and writes no answer until its first reconcile has ended.
-        if ceph.last_checked.is_empty() && has(QUERIES) {
+        if ceph.last_checked.is_empty() && is_query(error) {
             return goal::are_current(facts, &[Subject::daemons("mon")]);
         }
         // The operator has queried Ceph since, and written the answer to the API server.

@@ -57,8 +57,8 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
             any(facts, &all(&["mon", "osd"]), &has_just_stopped)
         }
         (
-            Ovs | KubeOvnCni | PodNetwork | NodeReady | MultusInstalled | Multus | Sandbox | Paths | NodePlugin
-            | Registered,
+            Ovs | KubeOvnCni | PodNetwork | NodeReady | MultusInstalled | Multus | Whereabouts | Sandbox | Paths
+            | NodePlugin | Registered,
             _,
         ) => {
             let boots = |subject: &Subject, it: &Status| subject.is(kinds::NODE) && it.phase == Phase::InProgress;

@@ -28,6 +28,7 @@ pub mod network_policy_blocks;
 pub mod node_cut_off;
 pub mod pod_address_wrong;
 pub mod sandbox_failing;
+pub mod whereabouts_down;
 
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::facts::{Facts, Gap};

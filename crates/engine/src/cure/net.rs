@@ -100,7 +100,10 @@ pub(crate) fn free_port(owner: &Owner<'_>) -> Remedy {
             let stop = stop.or_else(|| owner.process.as_ref().map(|(pid, _)| Command::disrupts(format!("kill {pid}"))));
             const NEEDED: [&str; 14] = ["ceph", "pve", "corosync", "etcd", "k3s", "k0s", "rke2", "kube", "containerd", "docker", "crio", "user@", "systemd", "ssh"];
             let names = [unit.as_deref(), owner.process.as_ref().map(|(_, name)| name.as_str())];
-            let stop = stop.filter(|_| !names.into_iter().flatten().any(|name| NEEDED.iter().any(|it| name.contains(it))));
+            if names.into_iter().flatten().any(|name| NEEDED.iter().any(|it| name.contains(it))) {
+                let does = say!("the cluster may need that process: give the pod another port, or keep it off {}", node);
+                return Remedy::proved(does).step(look);
+            }
             Remedy::proved(say!("give that process another port, or stop it; the pod then starts on its own"))
                 .step(look)
                 .steps(stop.map(|it| it.on(node).when("if the node does not need it")))

@@ -188,6 +188,13 @@ impl<'s> Hosts<'s> {
         Some(Difference::Mtu { here, there, alike: alike.map(|(link, _)| *link).collect() })
     }
 
+    /// The interfaces on top of this one that have its MTU, and `right` on a peer. They shrink with it, and do not grow back.
+    pub fn shrunk_with(&self, parent: &Link, right: u64) -> Vec<&'s Link> {
+        let is_child = |it: &&Link| it.parent.as_ref().is_some_and(|it| it.name == parent.name) && it.mtu == parent.mtu;
+        let children = self.own.seen.links.iter().filter(is_child);
+        children.filter(|it| self.peers_link(&it.name).is_some_and(|(_, there)| there.mtu == right)).collect()
+    }
+
     fn pairs(&self, path: Option<&BTreeSet<String>>, differ: fn(&Link, &Link) -> bool) -> Vec<(&'s Link, &'s Link)> {
         let pairs =
             self.own.seen.links.iter().filter_map(|here| Some((here, self.peers.first()?.seen.link(&here.name)?)));
@@ -275,6 +282,18 @@ mod tests {
             Difference::Tunnel { right, .. } => format!("tunnel {right}"),
             Difference::Mtu { .. } => unreachable!(),
         })
+    }
+
+    #[test]
+    fn only_what_lies_on_a_master_has_shrunk_with_it() {
+        let host = |mtu: &str| {
+            let records = format!("link eth1 1500 up\nlink spare 1500 up\n{SHIM}netlink\nend\n");
+            NodeOutput::parse(records.replace('N', "1").replace("1500", mtu).as_bytes()).unwrap()
+        };
+        let seen = ["1492", "1500"].map(host);
+        let [own, peer] = seen.each_ref().map(|seen| Host { name: "", address: None, seen });
+        let shrunk = Hosts { own, peers: vec![peer] }.shrunk_with(own.seen.link("eth1").unwrap(), 1500);
+        assert_eq!(Vec::from_iter(shrunk.iter().map(|it| &it.name)), ["shim"]);
     }
 
     #[test]

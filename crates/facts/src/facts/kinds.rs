@@ -154,6 +154,7 @@ kinds! {
     ROLE: kube::Role = "rbac.authorization.k8s.io" "v1" "roles" "Role" true;
     CLUSTER_ROLE: kube::ClusterRole = "rbac.authorization.k8s.io" "v1" "clusterroles" "ClusterRole" false;
     SERVICE_MONITOR: prometheus::ServiceMonitor = "monitoring.coreos.com" "v1" "servicemonitors" "ServiceMonitor" true;
+    OVN_IP: kube_ovn::Ip = "kubeovn.io" "v1" "ips" "IP" false;
     SNAPSHOT_CLASS: snapshot::SnapshotClass = "snapshot.storage.k8s.io" "v1" "volumesnapshotclasses" "VolumeSnapshotClass" false;
     SNAPSHOT_CONTENT: snapshot::SnapshotContent = "snapshot.storage.k8s.io" "v1" "volumesnapshotcontents" "VolumeSnapshotContent" false;
 }
@@ -226,7 +227,6 @@ kinds! {
     DISCOVERY_RESULT: local_storage::DiscoveryResult = "local.storage.openshift.io" "v1alpha1" "localvolumediscoveryresults" "LocalVolumeDiscoveryResult" true;
     CILIUM_NODE: cilium::CiliumNode = "cilium.io" "v2" "ciliumnodes" "CiliumNode" false;
     SUBNET: kube_ovn::Subnet = "kubeovn.io" "v1" "subnets" "Subnet" false;
-    OVN_IP: kube_ovn::Ip = "kubeovn.io" "v1" "ips" "IP" false;
     VPC: kube_ovn::Vpc = "kubeovn.io" "v1" "vpcs" "Vpc" false;
     PROVIDER_NETWORK: kube_ovn::ProviderNetwork = "kubeovn.io" "v1" "provider-networks" "ProviderNetwork" false;
 }

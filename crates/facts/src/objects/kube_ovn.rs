@@ -110,7 +110,8 @@ pub struct Ip {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct IpSpec {
-    pub subnet: String,
+    #[serde(rename = "v4IpAddress")]
+    pub v4_address: String,
     pub namespace: String,
     pub pod_name: String,
     /// `StatefulSet` or `VirtualMachine`, whose addresses outlive their pods.

@@ -20,7 +20,7 @@ check! {
     ///
     /// # What it looks at
     /// Whether each mounted Ceph volume answers statfs within three seconds, from the CSI node plugin on up to eight nodes. Also
-    /// whether ceph-fuse, or where debugfs is mounted a kernel client, has had an OSD request open for that long. If its pod is
+    /// whether a kernel client has had an OSD request open for that long, if debugfs is mounted, or ceph-fuse for 15 seconds. If its pod is
     /// Ready and that OSD reports slow commits, the disk is busy: that is information, and NODE020 compares it with its peers.
     ///
     /// # Why it matters

@@ -155,7 +155,8 @@ impl<'s> Killed<'s> {
             let status = status?;
             let end = memory::kill(pod, container, status)?;
             // NET003 reports the other kills of Multus.
-            Some(Self { row, pod, container, status, end }).filter(|it| it.is_reported() || !is_of_multus(&row.name))
+            Some(Self { row, pod, container, status, end })
+                .filter(|it| it.is_reported() || !row.name.contains("multus"))
         })
     }
 

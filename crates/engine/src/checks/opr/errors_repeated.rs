@@ -2,7 +2,7 @@ mod failed_modules;
 
 use jiff::SignedDuration;
 
-use crate::activity::{OperatorLog, shape};
+use crate::activity::{OperatorLog, is_query, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::ceph::bucket_claim_pending::of_cluster;
@@ -82,7 +82,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
     for row in rows {
-        if ends_with_stray(&row) && !index.would_recur(&aside, &row[row.len() - 1].text)? {
+        let last = &row[row.len() - 1].text;
+        // A query that fails during a reconcile is no step of it.
+        if ends_with_stray(&row) && (is_query(last) || !index.would_recur(&aside, last)?) {
             continue;
         }
         // An OBC that is being created or deleted has a finding of its own.

@@ -1,10 +1,13 @@
-# Prints the volumes whose ceph-fuse has waited for an OSD for three seconds. It asks their admin sockets, the arguments.
+# Prints the volumes whose ceph-fuse has waited for an OSD for long. It asks their admin sockets, the arguments.
 # It runs in a CSI node plugin, on Python 3.6, between single quotes.
 import json
 import socket
 import sys
+import time
 
-SECONDS = 3
+# It writes back its whole cache at once, so a few seconds are usual under load.
+SECONDS = 15
+deadline = time.monotonic() + 2
 
 
 def ask(path: str, prefix: str) -> bytes:
@@ -25,12 +28,14 @@ def volumes(staging_path: str) -> "set[str]":
 
 
 for path in sys.argv[1:]:
+    if time.monotonic() > deadline:
+        break
     try:
         requests = json.loads(ask(path, "objecter_requests"))["ops"]
-        osds = {it["osd"] for it in requests if it["osd"] >= 0 and it.get("age", 0) > SECONDS}
-        if osds:
+        age, osd = max([(it.get("age", 0), it["osd"]) for it in requests if it["osd"] >= 0], default=(0, 0))
+        if age > SECONDS:
             for volume in volumes(json.loads(ask(path, "status"))["metadata"]["mount_point"]):
-                print("stuck", volume, "osd" + str(min(osds)))
+                print("stuck", volume, "osd" + str(osd))
     # The socket of a client that has ended stays. One that is frozen does not answer statfs either.
     except (OSError, ValueError, KeyError):
         pass

@@ -26,7 +26,7 @@ pub enum MountState {
     Fails(String),
     /// No answer within three seconds.
     Hangs,
-    /// Its client has waited for this OSD for three seconds.
+    /// It answers, but its client has waited for this OSD for at least three seconds.
     WaitsForOsd(i64),
 }
 
@@ -45,10 +45,9 @@ impl Mount {
                     .map_or(MountState::Fails(answer.rsplit(": ").next()?.to_owned()), MountState::Responds),
             };
             let stuck = format!("stuck {client} osd");
-            let state = text
-                .lines()
-                .find_map(|line| line.strip_prefix(&stuck)?.parse().ok())
-                .map_or(state, MountState::WaitsForOsd);
+            let awaited = text.lines().find_map(|line| line.strip_prefix(&stuck)?.parse().ok());
+            let state =
+                awaited.filter(|_| matches!(state, MountState::Responds(_))).map_or(state, MountState::WaitsForOsd);
             Some(Self { pod_uid: pod.to_owned(), volume: volume.to_owned(), is_read_only: mode == "ro", state })
         };
         Ok(text.lines().filter_map(mount).collect())
@@ -64,6 +63,12 @@ mod tests {
         let output = b"stuck client12 osd3\nmount p a rw client1\nmount p b rw client12\nstat p a 1 1 1 0 0\nstat p b 1 1 1 0 0\nend";
         let states: Vec<MountState> = Mount::parse_all(output).unwrap().into_iter().map(|it| it.state).collect();
         assert!(matches!(states[..], [MountState::Responds(_), MountState::WaitsForOsd(3)]), "{states:?}");
+    }
+
+    #[test]
+    fn a_stuck_request_does_not_hide_that_the_mount_hangs() {
+        let mounts = Mount::parse_all(b"stuck a osd3\nmount p a rw a\nend").unwrap();
+        assert!(matches!(mounts[0].state, MountState::Hangs));
     }
 
     #[test]

@@ -58,7 +58,7 @@ fn of_network(facts: &Facts<'_>, nad: Option<&NetworkAttachment>, all: Vec<Failu
             return Ok(None);
         };
         let Cured { cause, remedy, evidence } =
-            cure(facts, &hosts, &Difference::Mtu { here, there, alike: Vec::new() })?;
+            cure(facts, &hosts, &Difference::Mtu { here, there, alike: hosts.shrunk_with(here, there.mtu) })?;
         let summary = Summary::from(say!("{} cannot start", failure.victims(cluster))).because(cause);
         Ok(Some(failure.finding(cluster, failure.object(), summary, remedy).detail(&name).evidence([evidence])))
     })?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::recent;
+use crate::activity::Replaced;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::net::network_path_broken::waits_for_network;
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
@@ -12,7 +13,7 @@ use crate::cluster::rook::daemons::rook_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, Unknown, both, kinds, optional};
 use crate::objects::kube::Pod;
-use crate::reads::has_failed;
+use crate::reads::{has_failed, required};
 use crate::say;
 
 const LOST: &str = "lsp lost for pod ";
@@ -41,7 +42,7 @@ pub(super) fn find<'s>(
     // Without a leader the database is the fault, and a new pod would get no port either.
     let leader = central.iter().find(|it| leads(it, "ovn-nb-leader"));
     let Some(leader) = leader.filter(|_| !lost.is_empty() || !rows.is_empty()) else { return Ok((None, unread)) };
-    let ports = match facts.ovn_ports(leader).settled()? {
+    let ports = match required(facts.ovn_ports(leader), kinds::POD, ns, &leader.metadata.name).settled()? {
         Ok(ports) => ports,
         Err(unknown) => {
             unread.extend(Some(unknown).filter(|it| !lost.is_empty() || has_failed(it)));
@@ -51,9 +52,10 @@ pub(super) fn find<'s>(
     lost.retain(|it| !ports.contains(&it.port));
     let rows = rows.into_iter().map(|row| (row, format!("{}.{}", row.name, row.ns)));
     let opened = facts.each(rows.filter(|(_, port)| !ports.contains(port)), |facts, (row, _)| {
-        // Read after the ports: one that has ended meanwhile has rightly lost its own.
+        // Read after the ports: one that has ended meanwhile has rightly lost its own. A capture knows that only from the operator.
         let (pod, later) = both(facts.object::<Pod>(&row.ns, &row.name), facts.whole(kinds::POD, &row.ns, &row.name))?;
-        let stays = later.is_some_and(|it| it["metadata"]["deletionTimestamp"].is_null());
+        let stays =
+            !Replaced::read(facts)?.has(row) && later.is_some_and(|it| it["metadata"]["deletionTimestamp"].is_null());
         Ok(pod.filter(|it| stays && runs(it) && it.metadata.annotations.get(ALLOCATED).is_some_and(|it| it == "true")))
     })?;
     lost.extend(opened.seen.into_iter().filter_map(|((_, port), pod)| Some(Lost { port, pod: pod?, line: None })));

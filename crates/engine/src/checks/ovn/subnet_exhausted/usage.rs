@@ -26,15 +26,9 @@ use crate::shell::Command;
 pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> Result<Finding, Gap> {
     let [net @ IpNet::V4(_)] = &subnet.nets()[..] else { return Ok(finding) };
     let pods = optional(facts.list::<Pod>(None, Select::all()))?.filter(|_| facts.flaws().is_empty());
-    let has_address = |pod: &&Pod| {
-        let attached = interfaces(pod).ok().flatten().into_iter().flatten().flat_map(|it| it.ips);
-        let assigned = pod.metadata.annotations.iter().filter(|(key, _)| key.ends_with("kubernetes.io/ip_address"));
-        let mut all = attached.chain(assigned.map(|(_, it)| it.clone())).chain([pod.status.pod_ip.clone()]);
-        let has_ended = ["Succeeded", "Failed"].contains(&pod.status.phase.as_str());
-        !pod.spec.host_network && !has_ended && all.any(|it| it.parse::<IpAddr>().is_ok_and(|it| net.contains(&it)))
-    };
-    let held = Vec::from_iter(pods.into_iter().flatten().filter(has_address));
-    let unheld = pods.map(|pods| optional(unheld(facts, subnet, pods, &held))).transpose()?.flatten();
+    let holding = pods.into_iter().flatten().filter_map(|pod| Some((pod, address_in(pod, net)?)));
+    let (held, used): (Vec<&Pod>, BTreeSet<String>) = holding.unzip();
+    let unheld = pods.map(|pods| optional(unheld(facts, subnet, pods, &used))).transpose()?.flatten();
     let Unheld { leaked, kept } = unheld.unwrap_or_default();
     let counted = subnet.status.v4_using.to_string().trim_matches('"').parse::<f64>().unwrap_or_default() as usize;
     let excluded =
@@ -101,6 +95,16 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     let summary =
         clauses.into_iter().fold(finding.summary, |summary, clause| summary.extended(|it| say!("{}; {}", it, clause)));
     Ok(Finding { summary: summary.with(Cause::Stated), remedy, ..finding })
+}
+
+fn address_in(pod: &Pod, net: &IpNet) -> Option<String> {
+    if pod.spec.host_network || ["Succeeded", "Failed"].contains(&pod.status.phase.as_str()) {
+        return None;
+    }
+    let attached = interfaces(pod).ok().flatten().into_iter().flatten().flat_map(|it| it.ips);
+    let assigned = pod.metadata.annotations.iter().filter(|(key, _)| key.ends_with("kubernetes.io/ip_address"));
+    let mut all = attached.chain(assigned.map(|(_, it)| it.clone())).chain([pod.status.pod_ip.clone()]);
+    all.find(|it| it.parse::<IpAddr>().is_ok_and(|it| net.contains(&it)))
 }
 
 /// Of an entry of excludeIps: an address, or `first..last`.
