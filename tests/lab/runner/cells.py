@@ -137,7 +137,7 @@ def of_component(it: Component, node_of_daemon: dict[str, str]) -> Iterator[Cell
     restart = f"delete pod --wait=false -l {it.app}{f',ceph_daemon_id={daemon_id[1]}' if daemon_id else ''}"
     # Rook runs a Job with the mons' placement first, and updates one daemon of a kind after another.
     fails = re.sub(r'-(shared-a|store-a|node1|[ab1])$', '', name) + ('|detect-version' if it.name == 'mon' else '')
-    choose = f"{it.source.split('/')[0]}.* {it.source.split('/')[1]} "
+    choose = f"{it.source.split('/')[0]}.* {it.source.split('/')[1]}( |$)"
 
     def cell(fault: str, culprit: str, **more: Any) -> Cell:
         return Cell(f'{it.name}/{fault}', culprit, **{'choose': choose, 'fails': fails, **more}, needs=it.workload, ns=it.ns)

@@ -36,12 +36,12 @@ has_strays() { [[ $(strays) ]]; }
 multus_is_well() { here "test -S /run/multus/multus.sock && grep -q 01-kube-ovn $CNI/00-multus.conf*"; }
 mend_multus() { multus_is_well || { restart_multus "$CUT_NODE"; soon 60 multus_is_well; }; }
 
-# lose FILE: a cut that removes a file of the node
+# lose FILE: a cut that removes a file of the node. It is copied back, as containerd does not notice a rename
 lose() {
     file=$1 says=$(all_of "$CUT_NODE" "${1##*/}")
     break_it() { here "mv $file /var/tmp/cut"; }
     is_gone() { here "test -s $file"; }
-    mend() { is_gone || here "mv /var/tmp/cut $file"; here 'rm -f /var/tmp/cut'; mend_multus; }
+    mend() { is_gone || here "cp -p /var/tmp/cut $file"; here 'rm -f /var/tmp/cut'; mend_multus; }
 }
 
 # mistype FIELD VALUE: a cut that writes a wrong text into the NAD
@@ -155,7 +155,7 @@ cni/config-truncated)
     break_it() { here "cp $CNI/00-multus.conf /var/tmp/cut && truncate -s $(pick 20 45 70) $CNI/00-multus.conf"; }
     fails() { ! nodes_are_well || osd_is_stuck; }
     is_gone() { here "cat $CNI/00-multus.conf" | holds .type; }
-    mend() { is_gone || here "mv /var/tmp/cut $CNI/00-multus.conf"; here 'rm -f /var/tmp/cut'; mend_multus; }
+    mend() { is_gone || here "cp -p /var/tmp/cut $CNI/00-multus.conf"; here 'rm -f /var/tmp/cut'; mend_multus; }
     ;;
 cni/default-config-removed)
     lose "$CNI/01-kube-ovn.conflist"

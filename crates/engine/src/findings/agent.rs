@@ -8,6 +8,7 @@ use crate::action::{Mutation, Object};
 use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::{crashing, last_words, meant_for, scheduler_evidence, status_evidence, unschedulable};
+use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
@@ -91,7 +92,12 @@ fn failing(pod: &Pod) -> Option<&ContainerStatus> {
 
 /// The same, if it was out of memory.
 pub(crate) fn killed(pod: &Pod) -> Option<&ContainerStatus> {
-    failing(pod).filter(|status| status.terminated().is_some_and(Terminated::is_oom_killed))
+    failing(pod).filter(|status| is_out_of_memory(pod, status))
+}
+
+fn is_out_of_memory(pod: &Pod, status: &ContainerStatus) -> bool {
+    status.terminated().is_some_and(Terminated::is_oom_killed)
+        || pod.container(&status.name).is_some_and(|it| memory::kill(pod, it, status).is_some())
 }
 
 /// A container that does not start for its image or its configuration.
@@ -104,7 +110,7 @@ fn unstarted(pod: &Pod) -> Option<&ContainerStatus> {
 /// Whether a new pod would fail as this one does: for its image, its configuration or its memory limit, which all
 /// come from its owner.
 pub(crate) fn fails_again(pod: &Pod) -> bool {
-    let killed = |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(Terminated::is_oom_killed);
+    let killed = |status: &ContainerStatus| !status.ready && is_out_of_memory(pod, status);
     unstarted(pod).is_some() || pod.statuses().any(killed)
 }
 

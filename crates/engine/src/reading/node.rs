@@ -2,6 +2,7 @@
 //!
 //! Only the nodes of a finding are inspected, and only for what can cause that kind of finding.
 
+mod cni_configuration;
 mod daemons;
 mod lost;
 mod networks;
@@ -47,6 +48,7 @@ fn rules(state: State) -> &'static [Rule] {
         State::NodeRoom => &[daemons::free_space],
         State::PodLives | State::Multus => &[daemons::killed, networks::listener],
         State::Ports | State::NodePlugin | State::Controller => &[networks::listener],
+        State::PodNetwork => &[cni_configuration::compare],
         State::Attached | State::Sandbox | State::CniPlugins => &[networks::cni],
         State::Mounted | State::Client => &[volumes::clients, volumes::module, volumes::kernel_messages],
         State::Clock | State::MonClock => &[daemons::clock],

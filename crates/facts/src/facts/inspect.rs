@@ -95,7 +95,7 @@ impl Inspection {
             Self::Space(directory) => shell("stat", r#"stat -f -c 'space %S %b %a %c %d' -- "$1""#, &[directory]),
             Self::Cni { configuration, binaries } => shell(
                 "cat",
-                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
+                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; case $t in *\}*) t=${t##*\}};; *) t=x;; esac; case $t in *[![:space:]]*) echo incomplete "$f";; esac; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
                 &[configuration, binaries],
             ),
             Self::Attached(ns) => shell(
@@ -207,9 +207,13 @@ mod tests {
         let path = directory.path().display().to_string();
         std::fs::write(directory.path().join("00-multus.conf"), r#"{"type": "multus-shim"}"#).unwrap();
         std::fs::write(directory.path().join("10-pods.conflist"), "{}").unwrap();
+        std::fs::write(directory.path().join("20-cut.conf"), r#"{"a": {}, "type": "#).unwrap();
+        std::fs::write(directory.path().join("30-windows.conf"), "{}\r\n").unwrap();
+        std::fs::write(directory.path().join("40-empty.conf"), "").unwrap();
         let cni = run(&Inspection::Cni { configuration: path.clone(), binaries: path.clone() });
         let expected = [("00-multus.conf".to_owned(), true), ("10-pods.conflist".to_owned(), false)];
-        assert_eq!(cni.cni_configuration.unwrap(), expected);
+        assert_eq!(cni.cni_configuration.unwrap()[..2], expected);
+        assert_eq!(Vec::from_iter(cni.cni_incomplete), ["20-cut.conf", "40-empty.conf"]);
         assert!(run(&Inspection::Space(path)).space.unwrap().total > 0);
         assert!(run(&Inspection::Space("/no/such/directory".into())).space.is_none());
     }

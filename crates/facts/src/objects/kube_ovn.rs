@@ -1,5 +1,7 @@
 //! Custom resources of Kube-OVN (`kubeovn.io/v1`).
 
+use std::net::Ipv4Addr;
+
 use ipnet::IpNet;
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -41,6 +43,14 @@ pub struct SubnetSpec {
 }
 
 impl SubnetSpec {
+    /// How many IPv4 addresses are never given out: those of excludeIps, the network and broadcast addresses, and the gateway.
+    pub fn barred(&self) -> usize {
+        let number = |it: &str| it.parse::<Ipv4Addr>().ok().map(u32::from);
+        let span =
+            |entry: &str| entry.split_once("..").and_then(|(first, last)| number(last)?.checked_sub(number(first)?));
+        self.exclude_ips.iter().map(|it| span(it).map_or(1, |it| it as usize + 1)).sum::<usize>() + 3
+    }
+
     /// The fields that decide how its pods reach others, and who reaches them.
     pub fn traffic_rules(&self) -> impl Iterator<Item = (&'static str, &Value)> {
         [
@@ -83,11 +93,14 @@ impl Subnet {
         provider.is_empty() || provider == "ovn" || provider.ends_with(".ovn")
     }
 
-    /// Whether a family that it has is used up. Releases exist that count nothing at all: both numbers are 0 then.
+    /// Whether a family that it has is used up or excluded. Releases exist that count nothing at all: both numbers are 0 then.
     pub fn is_full(&self) -> bool {
         let status = &self.status;
         self.nets().iter().any(|net| match net {
-            IpNet::V4(_) => is_count(&status.v4_available, true) && is_count(&status.v4_using, false),
+            IpNet::V4(net) => {
+                let is_excluded = self.spec.barred() >> (32 - net.prefix_len()) > 0;
+                is_count(&status.v4_available, true) && (is_count(&status.v4_using, false) || is_excluded)
+            }
             IpNet::V6(_) => is_count(&status.v6_available, true) && is_count(&status.v6_using, false),
         })
     }

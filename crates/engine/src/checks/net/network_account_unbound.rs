@@ -3,21 +3,23 @@ use std::collections::BTreeSet;
 use crate::action::NETWORK_ROLES;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::net::daemon_rows;
 use crate::cluster::ovn::app_of;
 use crate::cure::refusal::bind;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::findings::sandbox::failures;
 use crate::objects::kube::{ClusterRole, ClusterRoleBinding};
 use crate::products::kube_ovn::CNI;
 use crate::reads::if_available;
-use crate::say;
+use crate::{say, time};
 
 check! {
     /// # What it finds
     /// The ServiceAccount of Multus, whereabouts or Kube-OVN has lost its ClusterRoleBinding.
     ///
     /// # What it looks at
-    /// While sandboxes fail or one of these DaemonSets is not Ready: their ClusterRoles that exist, although no
+    /// While sandboxes fail, a Ceph daemon waits for its sandbox, or one of these DaemonSets is not Ready: their ClusterRoles that exist, although no
     /// ClusterRoleBinding names the account.
     ///
     /// # Why it matters
@@ -42,7 +44,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let sets =
         Vec::from_iter(sets.iter().filter_map(|it| Some((it, role(&it.spec.template.spec.service_account_name)?))));
     let is_down = sets.iter().any(|(it, _)| it.status.number_ready < it.status.desired_number_scheduled);
-    if sets.is_empty() || (failures.groups.is_empty() && !is_down) {
+    // whereabouts waits two minutes for its Lease before it reports an error.
+    let daemons = if sets.is_empty() { None } else { optional(daemon_rows(&facts.fresh()))? };
+    let waits = |it: &&PodRow| it.is_starting() && it.ip.is_empty() && !it.has_started_within(time::FIRST_RETRIES);
+    if sets.is_empty() || (failures.groups.is_empty() && !is_down && !daemons.iter().flatten().any(waits)) {
         return Ok(Answered::passed().blind(failures.blind.into_iter().filter(|_| !sets.is_empty())));
     }
     // The controller of Kube-OVN is a Deployment beside its agents.

@@ -49,7 +49,7 @@ check! {
 }
 
 /// The agents of the common CNIs. `kube-ovn-cni` is not among them: it has checks of its own.
-pub(super) const AGENTS: &[&str] = &[
+pub(crate) const AGENTS: &[&str] = &[
     "calico-node",
     "cilium",
     "kube-flannel-ds",

@@ -137,7 +137,7 @@ fn multus<'s>(facts: &Facts<'s>) -> Result<Each<&'s DaemonSet, &'s [PodRow]>, Ga
 
 /// Whether its last end is young enough to matter.
 fn may_be_killed(row: &PodRow) -> bool {
-    restarted_lately(row) || [OOM_KILLED, "StartError"].iter().any(|it| row.status.ends_with(it))
+    restarted_lately(row) || [OOM_KILLED, "StartError", "RunContainerError"].iter().any(|it| row.status.ends_with(it))
 }
 
 /// A container that was killed for memory.
@@ -154,9 +154,7 @@ impl<'s> Killed<'s> {
         pod.containers().filter_map(move |(container, status)| {
             let status = status?;
             let end = memory::kill(pod, container, status)?;
-            // NET003 reports the other kills of Multus.
             Some(Self { row, pod, container, status, end })
-                .filter(|it| it.is_reported() || !row.name.contains("multus"))
         })
     }
 

@@ -21,6 +21,8 @@ use crate::shell::Command;
 const ANY_CONTAINER: u32 = 256;
 /// In MiB: no daemon of Ceph starts with less, and neither does ceph-volume.
 const LEAST_TO_START: f64 = 24.0;
+/// How runc fails to start a container within its limit.
+const NO_ROOM_TO_START: [&str; 2] = ["container init was OOM-killed", "unable to set memory limit to"];
 const LIMIT: &[&str] = &["limits", "memory"];
 
 /// The least limit to which a container is raised, in bytes.
@@ -55,7 +57,7 @@ pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerSt
     let is_early = end.finished_at.zip(end.started_at).is_some_and(|(end, start)| end.duration_since(start) <= grace);
     let is_signalled =
         end.got_sigkill() && end.reason == "Error" && !status.ready && (is_early || container.liveness_probe.is_none());
-    let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
+    let is_unreported = is_signalled || NO_ROOM_TO_START.iter().any(|it| end.message.contains(it));
     let is_killed = end.is_oom_killed() || (is_unreported && is_far_too_low(pod, container));
     (is_killed || has_lost_child(pod, container, status)).then_some(end)
 }

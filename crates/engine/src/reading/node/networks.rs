@@ -1,5 +1,6 @@
 //! The node's CNI configuration, and the process that holds a port.
 
+use super::cni_configuration::{compare, is_used};
 use super::{Inspected, Node, measured, proved};
 use crate::action::{Mutation, Object};
 use crate::check::Remedy;
@@ -13,6 +14,10 @@ use crate::shell::Command;
 
 /// The container runtime uses the first configuration file in name order. Pods get no further networks unless that is Multus'.
 pub(super) fn cni(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
+    let compared = compare(node)?;
+    if !compared.candidates.is_empty() {
+        return Ok(compared);
+    }
     let multus = multus_pods(node.facts)?
         .into_iter()
         .find(|row| row.node == node.name && row.is_well() && !row.has_just_restarted());
@@ -20,7 +25,6 @@ pub(super) fn cni(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let inspection = |access: Access<'_>| access.cni().filter(|_| access.pod.metadata.name == multus.name);
     node.read(inspection, |output, access| {
         let (directory, _) = access.mount(|path| path.ends_with("cni/net.d"))?;
-        let is_used = |name: &str| [".conf", ".conflist", ".json"].iter().any(|end| name.ends_with(end));
         let all = output.cni_configuration.as_ref()?;
         let files: Vec<&(String, bool)> = all.iter().filter(|(name, _)| is_used(name)).collect();
         let evidence =

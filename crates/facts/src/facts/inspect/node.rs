@@ -23,6 +23,8 @@ pub struct NodeOutput {
     pub space: Option<Space>,
     /// Each file in name order, and whether it mentions Multus. `None` if the directory could not be listed.
     pub cni_configuration: Option<Vec<(String, bool)>>,
+    /// Those of these files that do not end like a JSON object.
+    pub cni_incomplete: BTreeSet<String>,
     pub cni_binaries: BTreeSet<String>,
     /// The name of a pod, and the CNI configuration of one of its interfaces.
     pub attached: Vec<(String, String)>,
@@ -154,6 +156,7 @@ impl NodeOutput {
             ["listed"] => self.cni_configuration = Some(Vec::new()),
             ["conf", name, mentions] => self.cni_configuration.as_mut()?.push((name.into(), number(mentions)? > 0)),
             ["attached", pod, ref config @ ..] => self.attached.push((pod.into(), config.join(" "))),
+            ["incomplete", name] => drop(self.cni_incomplete.insert(name.into())),
             ["bin", name] => drop(self.cni_binaries.insert(name.into())),
             ["module", name] => drop(self.modules.insert(name.into())),
             ["client", name, blocklisted, pending] => {

@@ -1,7 +1,7 @@
 //! The addresses of a full Subnet against the pods: excluded, leaked, or truly in use.
 
 use std::collections::BTreeSet;
-use std::net::{IpAddr, Ipv4Addr};
+use std::net::IpAddr;
 
 use ipnet::IpNet;
 use serde_json::json;
@@ -52,9 +52,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     let mut first = |does: Text, step: Command| {
         remedy = Remedy { summary: does, steps: vec![step], ..remedy.clone() };
     };
-    // The network and broadcast addresses, and the gateway, are never given out.
-    let (size, barred) =
-        (1usize << (32 - net.prefix_len()), subnet.spec.exclude_ips.iter().map(|it| length(it)).sum::<usize>() + 3);
+    let (size, barred) = (1usize << (32 - net.prefix_len()), subnet.spec.barred());
     if !excluded.is_empty()
         && counted < size / 2
         && counted + barred >= size
@@ -105,15 +103,6 @@ fn address_in(pod: &Pod, net: &IpNet) -> Option<String> {
     let assigned = pod.metadata.annotations.iter().filter(|(key, _)| key.ends_with("kubernetes.io/ip_address"));
     let mut all = attached.chain(assigned.map(|(_, it)| it.clone())).chain([pod.status.pod_ip.clone()]);
     all.find(|it| it.parse::<IpAddr>().is_ok_and(|it| net.contains(&it)))
-}
-
-/// Of an entry of excludeIps: an address, or `first..last`.
-fn length(entry: &str) -> usize {
-    let number = |it: &str| it.parse::<Ipv4Addr>().ok().map(u32::from);
-    entry
-        .split_once("..")
-        .and_then(|(first, last)| number(last)?.checked_sub(number(first)?))
-        .map_or(1, |it| it as usize + 1)
 }
 
 fn holder(pod: &Pod) -> Text {
