@@ -94,7 +94,7 @@ states! {
     PodLives: Thing, "a container that keeps running", [];
     Whereabouts: Node, "whereabouts on its node", [NetworkRights, NodeUp, Booted];
     CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, Whereabouts, NodeUp, Booted];
-    MultusInstalled: Node, "Multus installed on its node", [Made, NodeUp, Booted, Ovs, Chassis];
+    MultusInstalled: Node, "Multus installed on its node", [NodeUp, Booted, Ovs, Chassis];
     Multus: Near, "Multus on its node", [MultusInstalled, PodNetwork, KubeOvnCni, Clock, MonClock, Image, PodLives];
     Sandbox: Near, "a network for new pods", [
         Subnets, CniPlugins, Multus, Attachment, Addresses, ProviderNetwork, KubeOvnController, PodNetwork, OvnCentral,

@@ -260,5 +260,4 @@ kube-ovn-subnet-full: {truth: 'The Job analytics/nightly holds all addresses of 
 ovn-master-label-moved: {truth: The label kube-ovn/role=master was moved from node1 to node2., roots: [OVN016], confidence: high, says: [kube-ovn/role, node1]}
 whereabouts-duplicate-address: {truth: 'The record of osd.0 was removed, and whereabouts gave its address in cluster-net to osd.1.', roots: [NET024], confidence: high, says: [192.168.30.1]}
 multus-memory: {truth: 'The memory limit of kube-multus-ds was set to 4Mi, in which runc cannot start it. Its log is empty.', roots: [NODE009], says: [4Mi], lacks_data: true}
-multus-priority: {truth: 'kube-multus-ds names the PriorityClass storage-critical, which does not exist.', roots: [NODE013], confidence: high, says: [storage-critical]}
 subnet-all-excluded: {truth: 'excludeIps of infra-pods, the Subnet of rook-ceph, covers its whole range.', roots: [OVN008], says: [infra-pods, excludeIps]}

@@ -13,5 +13,5 @@ expect:
   - code: NET024
     id: "NET024/NetworkAttachmentDefinition/rook-ceph/public-net#192.168.140.17"
     severity: critical
-    says: ["two pods have the same address 192.168.140.17", "rook-ceph-osd-1-798wnjcq9l-p6fwv on elm-02", "ip-reconciler"]
+    says: ["two pods have the same address 192.168.140.17", "rook-ceph-osd-1-798wnjcq9l-p6fwv on elm-02", "delete pod rook-ceph-osd-1-798wnjcq9l-p6fwv"]
   roots: [NET024]

@@ -154,7 +154,9 @@ impl<'s> Killed<'s> {
         pod.containers().filter_map(move |(container, status)| {
             let status = status?;
             let end = memory::kill(pod, container, status)?;
-            Some(Self { row, pod, container, status, end })
+            // NET003 reports a Multus that ends with only a signal.
+            let is_own = end.is_oom_killed() || !end.got_sigkill() || !row.name.contains("multus");
+            is_own.then_some(Self { row, pod, container, status, end })
         })
     }
 

@@ -29,6 +29,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     let holding = pods.into_iter().flatten().filter_map(|pod| Some((pod, address_in(pod, net)?)));
     let (held, used): (Vec<&Pod>, BTreeSet<String>) = holding.unzip();
     let unheld = pods.map(|pods| optional(unheld(facts, subnet, pods, &used))).transpose()?.flatten();
+    let recorded = unheld.as_ref().map(|it| held.len() + it.leaked.len() + it.kept.len());
     let Unheld { leaked, kept } = unheld.unwrap_or_default();
     let counted = subnet.status.v4_using.to_string().trim_matches('"').parse::<f64>().unwrap_or_default() as usize;
     let excluded =
@@ -68,7 +69,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             say!("take the ranges out of excludeIps of {}", subnet.metadata.name),
             Command::from(patch).when("if nothing else uses the excluded addresses"),
         );
-    } else if is_leaking {
+    } else if is_leaking || recorded.is_some_and(|it| counted > 2 * it) {
         first(
             say!(
                 "restart kube-ovn-controller, which collects the addresses of deleted pods when it starts. It keeps those of StatefulSets, virtual machines and Vips"
