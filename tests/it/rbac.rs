@@ -255,6 +255,7 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     work.push(Box::new(|| tree("CSI020-detach-fails")));
     work.push(Box::new(denied_in_kube_system));
     work.push(Box::new(|| fixes::capture("snapshots-removed")));
+    work.push(Box::new(|| fixes::capture("subnet-all-excluded")));
     work.push(Box::new(|| fixes::capture("monitoring-enabled-without-rbac")));
     let passed = Mutex::new(Passed::new());
     let wrong = each(&work, |tree| {

@@ -6,5 +6,5 @@ patch:
 - {path: namespaces/kube-system/apps/daemonsets.yaml, name: whereabouts, set: {/status/numberReady: 5}}
 expect:
   finds:
-  - {code: NET029, severity: warning, says: [crashes, describe pod whereabouts-5tk9n]}
+  - {code: NET029, severity: warning, says: [whereabouts on elm-03 crashes]}
   roots: [NET029]

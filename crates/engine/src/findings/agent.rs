@@ -95,9 +95,12 @@ pub(crate) fn killed(pod: &Pod) -> Option<&ContainerStatus> {
     failing(pod).filter(|status| is_out_of_memory(pod, status))
 }
 
+/// A signal alone does not show that.
 fn is_out_of_memory(pod: &Pod, status: &ContainerStatus) -> bool {
     status.terminated().is_some_and(Terminated::is_oom_killed)
-        || pod.container(&status.name).is_some_and(|it| memory::kill(pod, it, status).is_some())
+        || pod
+            .container(&status.name)
+            .is_some_and(|it| memory::kill(pod, it, status).is_some_and(|end| !end.got_sigkill()))
 }
 
 /// A container that does not start for its image or its configuration.

@@ -6,7 +6,6 @@ use crate::facts::{Facts, Gap};
 use crate::findings::agent::{self, by_its_owner, down, fails_again, how};
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -52,12 +51,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn finding(pod: &Pod) -> Finding {
-    let (ns, name, node) = (&pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
+    let node = &pod.spec.node_name;
     let summary = say!("whereabouts on {} {}, so nothing renews the token of its plugin there", node, how(pod));
     let remedy = match fails_again(pod) {
         true => by_its_owner(pod),
-        false => Remedy::open(say!("fix what its log or its Events report"))
-            .step(Command::reads(format!("kubectl -n {ns} describe pod {name}"))),
+        false => Remedy::open(say!("fix what its log or its Events report")),
     };
     agent::finding(Severity::Warning, pod, summary, remedy)
 }

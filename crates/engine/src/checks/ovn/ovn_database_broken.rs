@@ -53,7 +53,7 @@ check! {
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; dist/images/start-db.sh, ovn-healthcheck.sh;
     /// kube-ovn #3919, #2943, #1968, #1573, #1299.
     "OVN011" "ovn-database-broken" Ovn,
-    needs: [Discovery, DaemonSets, PodTables, Objects, Logs],
+    needs: [Discovery, CephClusters, OperatorPods, DaemonSets, PodTables, Objects, Logs],
     breaks: OvnCentral,
 }
 
