@@ -93,7 +93,7 @@ states! {
     Image: Thing, "an image that can be pulled", [];
     PodLives: Thing, "a container that keeps running", [];
     Whereabouts: Node, "whereabouts on its node", [NetworkRights, NodeUp, Booted];
-    CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, Whereabouts, NodeUp, Booted];
+    CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, NodeUp, Booted];
     MultusInstalled: Node, "Multus installed on its node", [NodeUp, Booted, Ovs, Chassis];
     Multus: Near, "Multus on its node", [MultusInstalled, PodNetwork, KubeOvnCni, Clock, MonClock, Image, PodLives];
     Sandbox: Near, "a network for new pods", [

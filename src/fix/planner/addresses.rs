@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::object::deletion;
 use super::{Draft, Drafted, Stop, refuse};
-use crate::checks::net::address_leak::{leaks, sight};
+use crate::checks::net::address_leak::{leaks, sight, waiting};
 use crate::cluster::names::some_of;
 use crate::cluster::net::networks::storage_networks;
 use crate::facts::{both, kinds};
@@ -25,14 +25,15 @@ use crate::say;
 const APART: SignedDuration = SignedDuration::from_mins(10);
 
 impl Draft<'_> {
-    /// Releases those of the finding's pool that were seen twice, or all if their range is full.
+    /// Releases those of the finding's pool that were seen twice, or all if their range is full and a pod waits.
     pub(super) fn release_addresses(&mut self) -> Drafted {
         let (facts, sighted, networks) = (self.facts, self.case.sighted, storage_networks(self.facts)?);
         let (books, pool) = (leaks(facts, &networks)?.unwrap_or_default(), &self.case.placed.finding.objects[0]);
         let here = books.iter().filter(|(it, _)| it.object() == *pool);
+        let is_awaited = here.clone().any(|(it, _)| it.is_full()) && waiting(facts)? > 0;
 
         let leaked = BTreeMap::from_iter(here.flat_map(|(book, all)| {
-            let is_full = book.is_full();
+            let is_full = is_awaited && book.is_full();
             all.iter().map(move |it| (sight(book, it), (it, is_full)))
         }));
         refuse(leaked.is_empty().then(|| say!("nothing is leaked anymore: diagnose again")))?;

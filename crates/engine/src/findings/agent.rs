@@ -11,6 +11,7 @@ use crate::cluster::kube::pods::{crashing, last_words, meant_for, scheduler_evid
 use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
+use crate::hop::attachment::lacks_socket;
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::operation::Resource;
 use crate::shell::Command;
@@ -162,17 +163,26 @@ pub(crate) fn unreached<'r>(
     facts: &Facts<'_>,
     rows: impl Iterator<Item = &'r PodRow> + Clone,
     refused: &BTreeMap<&str, &Failure<'_>>,
+    socket: &str,
     words: impl Fn(&Failure<'_>) -> (Text, Text),
 ) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let up = refused.iter().filter_map(|(node, failure)| Some((rows.clone().find(|row| row.node == *node)?, *failure)));
     let opened = facts.each(up, |facts, (row, _)| facts.pod(&row.ns, &row.name))?;
     let settled = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
-    let findings = settled.map(|((row, failure), pod)| {
+    let tested = facts.each(settled, |facts, ((row, _), _)| lacks_socket(facts, &row.node, socket))?;
+    let findings = tested.seen.into_iter().map(|(((row, failure), pod), lacked)| {
         let (summary, fix) = words(failure);
+        let summary = lacked
+            .into_iter()
+            .fold(Summary::from(summary), |it, (path, _)| it.because(say!("its socket {} is gone", path)));
+        let seen = lacked.map(|(path, peer)| {
+            Evidence::field(&ObjectRef::node(&row.node), path, format!("missing; on {peer} present"))
+        });
         let restart = || (summary, Remedy::guided(fix).step(crate::cluster::kube::pods::delete(pod)).auto());
-        let (summary, remedy) = stuck_terminating(facts, pod).unwrap_or_else(restart);
+        let (summary, remedy) = stuck_terminating(facts, pod).map_or_else(restart, |(it, remedy)| (it.into(), remedy));
         Finding::critical(object(row), summary, remedy)
             .at([Place::node(&row.node)])
+            .evidence(seen)
             .evidence([Evidence::pod_row(row, &row.ns)])
             .evidence(failure.quoted(1))
     });

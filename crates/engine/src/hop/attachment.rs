@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use super::host::peers;
 use crate::cluster::net::multus::multus_pods;
 use crate::cluster::node::node_access::Access;
 use crate::facts::inspect::node::NodeOutput;
-use crate::facts::{Facts, Gap, Inspection, optional};
+use crate::facts::{Facts, Gap, Inspection, both, optional};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NetworkAttachment, Selection, interfaces};
 
@@ -30,6 +31,15 @@ fn in_multus<'s>(
 /// The CNI files of a node, as its Multus sees them. `None` if that has no binaries in sight.
 pub(crate) fn cni_files<'s>(facts: &Facts<'s>, node: &str) -> Result<Option<&'s NodeOutput>, Gap> {
     Ok(in_multus(facts, node, Access::cni)?.filter(|it| it.cni_binaries.iter().any(|it| it.starts_with("multus"))))
+}
+
+/// The path of this socket and a peer that has it, if the node lacks it.
+pub(crate) fn lacks_socket<'s>(facts: &Facts<'s>, node: &str, name: &str) -> Result<Option<(&'s str, &'s str)>, Gap> {
+    let path = |files: &'s NodeOutput| files.cni_sockets.iter().find(|it| it.ends_with(name)).map(String::as_str);
+    let peers = optional(peers(&facts.fresh(), node, None))?.unwrap_or_default();
+    let (own, peers) = both(cni_files(facts, node), facts.fresh().each(peers, |facts, it| cni_files(facts, it)))?;
+    let found = peers.seen.into_iter().find_map(|(peer, files)| Some((path(files?)?, peer)));
+    Ok(found.filter(|_| own.is_some_and(|it| path(it).is_none())))
 }
 
 /// The configuration with which running OSDs have got a network, from the cache of Multus. `None` unless they agree, and it has nothing of one pod.

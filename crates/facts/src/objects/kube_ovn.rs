@@ -93,14 +93,17 @@ impl Subnet {
         provider.is_empty() || provider == "ovn" || provider.ends_with(".ovn")
     }
 
-    /// Whether a family that it has is used up or excluded. Releases exist that count nothing at all: both numbers are 0 then.
+    /// Whether excludeIps leaves nothing of its IPv4 range. That suits pods with fixed addresses.
+    pub fn is_excluded(&self) -> bool {
+        let is_barred = |net: &IpNet| matches!(net, IpNet::V4(it) if self.spec.barred() >> (32 - it.prefix_len()) > 0);
+        is_count(&self.status.v4_available, true) && self.nets().iter().any(is_barred)
+    }
+
+    /// Whether a family that it has is used up. Releases exist that count nothing at all: both numbers are 0 then.
     pub fn is_full(&self) -> bool {
         let status = &self.status;
         self.nets().iter().any(|net| match net {
-            IpNet::V4(net) => {
-                let is_excluded = self.spec.barred() >> (32 - net.prefix_len()) > 0;
-                is_count(&status.v4_available, true) && (is_count(&status.v4_using, false) || is_excluded)
-            }
+            IpNet::V4(_) => is_count(&status.v4_available, true) && is_count(&status.v4_using, false),
             IpNet::V6(_) => is_count(&status.v6_available, true) && is_count(&status.v6_using, false),
         })
     }

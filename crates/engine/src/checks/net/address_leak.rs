@@ -5,7 +5,8 @@ use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::cure::records::{SHOWN, evidence, release};
-use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both};
+use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both, optional};
+use crate::findings::sandbox::{Blame, failures};
 use crate::hop::records::{Book, Record, books, without_pod};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::Addresses;
@@ -33,7 +34,7 @@ check! {
     /// Check twice, ten minutes apart: a pod that is being deleted releases its address on its own. Then remove the
     /// allocation, with a test that it is still the same one, along with the address's reservation. `kubectl rookdoctor
     /// fix NET015` records what it sees; run again ten minutes later, it releases what it still finds. If the range is
-    /// full, it releases them at once. Or let
+    /// full and a pod waits for an address, it releases them at once. Or let
     /// whereabouts do it: from 0.9.4 on, through the Deployment `whereabouts-reconciler`, which an upgrade has to
     /// install; up to 0.9.3, on the `cron-expression` schedule in its ConfigMap `whereabouts-config`.
     ///
@@ -56,13 +57,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(books) => books,
         Err(answered) => return Ok(answered),
     };
+    let waiting =
+        if books.iter().any(|(book, leaks)| book.is_full() && !leaks.is_empty()) { waiting(facts)? } else { 0 };
     // Two ranges of one pool are one finding.
     let mut findings: BTreeMap<&str, Finding> = BTreeMap::new();
     for (book, leaks) in books.iter().filter(|(_, leaks)| !leaks.is_empty()) {
-        let finding = findings.entry(&book.pool.metadata.name).or_insert_with(|| finding_of(book, leaks));
+        let finding = findings.entry(&book.pool.metadata.name).or_insert_with(|| finding_of(book, leaks, waiting));
         finding.at.insert(book.network.place());
     }
     Ok(Answered::judged(findings.into_values().collect()))
+}
+
+/// How many pods get no address from whereabouts.
+pub fn waiting(facts: &Facts<'_>) -> Result<usize, Gap> {
+    let failures = optional(failures(&facts.fresh()))?;
+    Ok(failures.iter().flat_map(|it| it.blamed_on(Blame::PoolExhausted)).map(|it| it.events.len()).sum())
 }
 
 /// The error says why the question does not arise.
@@ -99,7 +108,7 @@ fn in_ceph(facts: &Facts<'_>) -> Result<BTreeSet<IpAddr>, Gap> {
     Ok(all.into_iter().filter_map(|address| address.host().parse().ok()).collect())
 }
 
-fn finding_of(book: &Book<'_>, leaks: &[Record<'_>]) -> Finding {
+fn finding_of(book: &Book<'_>, leaks: &[Record<'_>], waiting: usize) -> Finding {
     let count = plural!(leaks.len(), "1 address", "{} addresses");
     let summary = say!(
         "the {} network {} still holds {} for pods that no longer exist, starting with {}",
@@ -111,15 +120,18 @@ fn finding_of(book: &Book<'_>, leaks: &[Record<'_>]) -> Finding {
     let (steps, seen) = (leaks.iter().take(SHOWN), leaks.iter().take(SHOWN).flat_map(|it| evidence(book, it)));
     let steps = Vec::from_iter(steps.map(|it| release(book, it)));
     let cure = Vec::from_iter(steps.iter().flat_map(|it| it.writes()).take(1).cloned());
-    let (severity, summary, remedy) = if book.is_full() {
+    let (severity, summary, remedy) = if book.is_full() && waiting > 0 {
         let headline = say!(
             "the range of {} is full: whereabouts holds {} for pods that no longer exist",
             book.network.name(),
             count
         );
-        let does = say!(
-            "release those addresses; waiting pods then start automatically. A wider range would only fill up again"
-        );
+        let does = match leaks.len() >= waiting {
+            true => say!(
+                "release those addresses; waiting pods then start automatically. A wider range would only fill up again"
+            ),
+            false => say!("release those addresses. {} pods wait for one, so the range has to be wider too", waiting),
+        };
         (Severity::Warning, summary.with_headline(headline), Remedy::proved(does).steps(steps).auto_with(cure))
     } else {
         let remedy = Remedy::guided(say!(
@@ -129,7 +141,11 @@ fn finding_of(book: &Book<'_>, leaks: &[Record<'_>]) -> Finding {
             CONFIG
         ));
         let steps = steps.into_iter().map(|it| it.when("if it is still found in ten minutes"));
-        (Severity::Info, summary, Remedy { cure, ..remedy }.steps(steps))
+        (
+            if book.is_full() { Severity::Warning } else { Severity::Info },
+            summary,
+            Remedy { cure, ..remedy }.steps(steps),
+        )
     };
     Finding::new(severity, book.object(), summary, remedy).evidence([book.counted()]).evidence(seen)
 }

@@ -72,7 +72,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     refused.retain(|node, _| down.seen.iter().all(|(_, pod)| pod.spec.node_name != *node));
     // A pod that is down and could not be read may be NET002's.
-    let (unserved, unread) = unreached(facts, pods.iter().copied().filter(|row| row.is_well()), &refused, not_reached)?;
+    let (unserved, unread) =
+        unreached(facts, pods.iter().copied().filter(|row| row.is_well()), &refused, "/multus.sock", not_reached)?;
     let restarted = pods.iter().filter(|row| row.is_well() && row.restarts > 1 && row.has_just_restarted());
     let restarted = facts.each(restarted, |facts, row| facts.pod(&row.ns, &row.name))?;
     let killed = restarted.seen.iter().filter_map(|(_, pod)| killed_between_starts(facts, pod));

@@ -13,6 +13,7 @@ use crate::objects::multus::interfaces;
 use crate::products::multus;
 use crate::say;
 use crate::shell::Command;
+use crate::state::State;
 
 check! {
     /// # What it finds
@@ -108,7 +109,11 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     .step(Command::from(edit).when("to add a toleration or widen its selector"));
     let summary =
         say!("node {} runs Ceph daemons ({}) but has no Multus pod", node, list(daemons.iter().map(|row| &row.name)));
-    Finding::new(severity, daemon_set.clone(), summary, remedy)
+    // The DaemonSet wants a pod that the API server refuses.
+    let is_refused = set.status.current_number_scheduled < set.status.desired_number_scheduled;
+    let finding = Finding::new(severity, daemon_set.clone(), summary, remedy);
+    let finding = if is_refused { finding.denies(State::PodStarts) } else { finding };
+    finding
         .detail(node)
         .at([Place::node(node)])
         .evidence(daemons.iter().take(3).map(|row| Evidence::pod_row(row, &row.ns)))

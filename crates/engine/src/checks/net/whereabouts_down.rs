@@ -33,7 +33,9 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let sets = Vec::from_iter(facts.daemon_sets()?.iter().filter(|it| it.metadata.name.contains("whereabouts")));
+    // A reconciler installs nothing.
+    let is_installer = |name: &str| name.contains("whereabouts") && !name.contains("reconciler");
+    let sets = Vec::from_iter(facts.daemon_sets()?.iter().filter(|it| is_installer(&it.metadata.name)));
     if sets.is_empty() {
         return Ok(Answered::NotApplicable("there are no whereabouts pods"));
     }

@@ -66,7 +66,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             false => beside_others(facts, pod, pods, finding)?,
         });
     }
-    let (unserved, unread) = unreached(facts, pods.iter(), &refused, not_reached)?;
+    let (unserved, unread) = unreached(facts, pods.iter(), &refused, "/kube-ovn-daemon.sock", not_reached)?;
     let mut findings = workloads::explain(facts, findings)?;
     findings.extend(unserved);
     Ok(Answered::judged(findings).blind(down.blind).blind(failures.blind).blind(unread))

@@ -53,7 +53,8 @@ struct Waits<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     namespace(facts)?;
     let subnets = facts.subnets()?;
-    let full: Vec<&Subnet> = subnets.iter().filter(|subnet| subnet.is_full()).collect();
+    let has_none = |subnet: &&Subnet| subnet.is_full() || subnet.is_excluded();
+    let full: Vec<&Subnet> = subnets.iter().filter(has_none).collect();
     if full.is_empty() {
         return Ok(Answered::passed());
     }
@@ -65,7 +66,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let waits = hungry.flat_map(|(event, provider, pods)| {
         pods.iter().map(move |pod| Waits { pod, event, from: sources(pod, provider, subnets) })
     });
-    let waits: Vec<Waits<'_>> = waits.filter(|it| it.from.iter().all(|subnet| subnet.is_full())).collect();
+    let waits: Vec<Waits<'_>> = waits.filter(|it| it.from.iter().all(has_none)).collect();
     let findings = full.into_iter().map(|subnet| {
         let is_it = |from: &&Subnet| from.metadata.name == subnet.metadata.name;
         let waiting: Vec<&Waits<'_>> = waits.iter().filter(|it| it.from.iter().any(is_it)).collect();
@@ -73,10 +74,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if let (true, Some(unknown)) = (waiting.is_empty(), failures.blind.first()) {
             return Err(Gap::Unknown(unknown.clone()));
         }
+        if waiting.is_empty() && !subnet.is_full() {
+            return Ok(None);
+        }
         let finding = finding(facts.cluster()?, subnet, &waiting, &networks);
-        if finding.severity == Severity::Info { Ok(finding) } else { usage::explain(&facts.fresh(), subnet, finding) }
+        Ok(Some(if finding.severity == Severity::Info {
+            finding
+        } else {
+            usage::explain(&facts.fresh(), subnet, finding)?
+        }))
     });
-    Ok(Answered::judged(findings.collect::<Result<_, _>>()?))
+    Ok(Answered::judged(findings.filter_map(Result::transpose).collect::<Result<_, _>>()?))
 }
 
 /// The Subnets that a pod may take its address from: the one it names, those of its NAD, those of its namespace, or

@@ -2,7 +2,7 @@
 
 use super::{Inspected, Node, proved};
 use crate::action::{Mutation, Object};
-use crate::check::Remedy;
+use crate::check::{Remedy, Text};
 use crate::checks::node::cni_not_ready::AGENTS;
 use crate::cluster::names::list;
 use crate::cluster::net::multus::multus_pods;
@@ -14,6 +14,8 @@ use crate::hop::host::peers;
 use crate::products::kube_ovn;
 use crate::shell::Command;
 use crate::{say, time};
+
+const UNFINISHED: &str = "does not end with }";
 
 /// The runtime ignores other files.
 pub(super) fn is_used(name: &str) -> bool {
@@ -34,12 +36,29 @@ pub(super) fn compare(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some(own) = cni_files(node.facts, node.name)?.filter(|it| it.cni_configuration.is_some()) else {
         return Ok(Inspected::default());
     };
-    // Multus waits for the file of the default network, so that comes first.
-    let found = match of_default_network(node, own)? {
-        None => of_multus(node, own)?,
-        found => found,
+    let (facts, default) = (&node.facts.fresh(), default_network(own));
+    let peers = optional(peers(facts, node.name, None))?.unwrap_or_default();
+    let read = facts.each(peers, |facts, it| cni_files(facts, it))?.seen;
+    let peers = Vec::from_iter(read.into_iter().filter_map(|(name, it)| Some((name, default_network(it?)?))));
+    let lacked = peers.iter().map(|(_, file)| *file).find(|file| used(own).all(|(name, _)| name != *file));
+    // Multus derives its own file from that of the default network, and takes whichever it finds when it starts.
+    let found = match (lacked, default) {
+        (Some(file), _) => {
+            let cause = say!("{} lacks {}, the CNI configuration of the default network", node.name, file);
+            let have = list(peers.iter().filter(|(_, it)| *it == file).map(|(name, _)| name));
+            written_again(node, file, cause, &format!("missing; on {have} present"))?
+        }
+        (None, Some(file)) if own.cni_incomplete.contains(file) => {
+            written_again(node, file, incomplete(node, file), UNFINISHED)?
+        }
+        (None, Some(_)) if !peers.is_empty() => of_multus(node, own)?,
+        _ => None,
     };
     Ok(found.unwrap_or_default())
+}
+
+fn incomplete(node: &Node<'_, '_>, file: &str) -> Text {
+    say!("the CNI configuration {} on {} is incomplete", file, node.name)
 }
 
 fn of_multus(node: &Node<'_, '_>, own: &NodeOutput) -> Result<Option<Inspected>, Gap> {
@@ -49,31 +68,17 @@ fn of_multus(node: &Node<'_, '_>, own: &NodeOutput) -> Result<Option<Inspected>,
     let Some(pod) = multus_pods(node.facts)?.into_iter().find(|it| runs_here(node, it)) else { return Ok(None) };
     Ok(proved(
         "cni-configuration-incomplete",
-        say!("the CNI configuration {} on {} is incomplete", file, node.name),
+        incomplete(node, file),
         Remedy::proved(say!("restart {} on {}, which writes the file again", "Multus", node.name)).step(restart(pod)),
-        node.evidence(file, "does not end with }"),
+        node.evidence(file, UNFINISHED),
     ))
 }
 
-fn of_default_network(node: &Node<'_, '_>, own: &NodeOutput) -> Result<Option<Inspected>, Gap> {
+/// `None` unless the agent that writes this file runs on the node. One that is starting has not written it yet.
+fn written_again(node: &Node<'_, '_>, file: &str, cause: Text, state: &str) -> Result<Option<Inspected>, Gap> {
     let facts = &node.facts.fresh();
-    let peers = optional(peers(facts, node.name, None))?.unwrap_or_default();
-    let read = facts.each(peers, |facts, it| cni_files(facts, it))?.seen;
-    let peers = Vec::from_iter(read.into_iter().filter_map(|(name, it)| Some((name, default_network(it?)?))));
-    let Some(&(_, file)) = peers.first().filter(|(_, first)| peers.iter().all(|(_, it)| it == first)) else {
-        return Ok(None);
-    };
-    let (cause, state) = match used(own).any(|(name, _)| name == file) {
-        false => (say!("{} lacks {}, the CNI configuration of the default network", node.name, file), "missing"),
-        true if own.cni_incomplete.contains(file) => {
-            (say!("the CNI configuration {} on {} is incomplete", file, node.name), "does not end with }")
-        }
-        true => return Ok(None),
-    };
-    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter();
-    let sets = sets.filter(|it| it.metadata.name == kube_ovn::CNI || AGENTS.contains(&it.metadata.name.as_str()));
+    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter().filter(|it| writes(&it.metadata.name, file));
     let tables = facts.each(sets, |facts, set| facts.pods_where(&set.metadata.namespace, &set.pod_labels()))?.seen;
-    // An agent that is starting or down has not written it yet.
     let agent = tables.into_iter().find_map(|(set, rows)| Some((set, rows.iter().find(|it| runs_here(node, it))?)));
     let Some((set, pod)) = agent else { return Ok(None) };
     let does = say!(
@@ -81,9 +86,14 @@ fn of_default_network(node: &Node<'_, '_>, own: &NodeOutput) -> Result<Option<In
         set.metadata.name,
         node.name
     );
-    let there = list(peers.iter().map(|(name, _)| name));
-    let evidence = node.evidence(file, format!("{state}; on {there} present"));
-    Ok(proved("default-network-configuration-lost", cause, Remedy::proved(does).step(restart(pod)), evidence))
+    let remedy = Remedy::proved(does).step(restart(pod));
+    Ok(proved("default-network-configuration-lost", cause, remedy, node.evidence(file, state)))
+}
+
+/// An agent and its file share the name of their product: `calico-node` and `10-calico.conflist`.
+fn writes(daemon_set: &str, file: &str) -> bool {
+    let mut product = daemon_set.split('-').filter(|it| !["kube", "node", "cni", "ds", "net", "agent"].contains(it));
+    (daemon_set == kube_ovn::CNI || AGENTS.contains(&daemon_set)) && product.any(|it| file.contains(it))
 }
 
 fn runs_here(node: &Node<'_, '_>, pod: &PodRow) -> bool {
@@ -92,4 +102,15 @@ fn runs_here(node: &Node<'_, '_>, pod: &PodRow) -> bool {
 
 fn restart(pod: &PodRow) -> Command {
     Mutation::Restart(Object::pod(&pod.ns, &pod.name)).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn agent_writes_only_the_file_of_its_product() {
+        assert!(writes("kube-ovn-cni", "01-kube-ovn.conflist") && writes("kube-flannel-ds", "10-flannel.conflist"));
+        assert!(!writes("calico-node", "05-cilium.conflist") && !writes("kube-flannel-ds", "01-kube-ovn.conflist"));
+    }
 }

@@ -43,7 +43,8 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     // A few are those of pods that have just ended, and would not make room for long.
     let is_leaking = !leaked.is_empty() && leaked.len() * 10 >= counted;
     if !leaked.is_empty() {
-        clauses.push(say!("{} are held for pods that no longer exist: {}", leaked.len(), names(&leaked)));
+        let at = if is_leaking { 0 } else { clauses.len() };
+        clauses.insert(at, say!("{} are held for pods that no longer exist: {}", leaked.len(), names(&leaked)));
     }
     if !kept.is_empty() {
         clauses.push(say!("{} are kept without a pod: {}", kept.len(), names(&kept)));
@@ -91,8 +92,11 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             Command::from(patch).when(format!("if its pods need not reach anything in {wider} outside the cluster")),
         );
     }
+    let headline = clauses.first().map(|it| say!("the Subnet {} has no free addresses: {}", subnet.metadata.name, it));
     let summary =
         clauses.into_iter().fold(finding.summary, |summary, clause| summary.extended(|it| say!("{}; {}", it, clause)));
+    let summary =
+        headline.into_iter().fold(summary, |summary, headline| summary.extended(|it| it.with_headline(headline)));
     Ok(Finding { summary: summary.with(Cause::Stated), remedy, ..finding })
 }
 
