@@ -88,6 +88,7 @@ pub static ALL: &[&Check] = &[
     &ovn::attachment_without_subnet::CHECK,
     &ovn::database_nodes_disagree::CHECK,
     &ovn::node_setting_differs::CHECK,
+    &ovn::address_request_wrong::CHECK,
     &opr::operator_down::CHECK,
     &opr::operator_crashing::CHECK,
     &opr::operator_cannot_reach_mons::CHECK,

@@ -89,7 +89,9 @@ impl Part {
             Err(wanted) => return Err(wanted),
         };
         let is_left = |finding: &Finding, id: &String| match self.ids.contains(id) {
-            true => self.is_note || finding.activity == Activity::Current,
+            true if self.is_fault => self.is_note || finding.activity == Activity::Current,
+            // A note may have stood below the fault, and outlast it.
+            true => finding.activity == Activity::Current && finding.severity > Severity::Info,
             false => self.is_fault && finding.severity > Severity::Info && !before.has_finding(id),
         };
         let mut left =

@@ -1,6 +1,7 @@
 //! The restart of a pod or a workload as steps: one pod at a time, and only if its successor has a node.
 
 use rookdoctor_knowledge::action::{self, Pods, Role};
+use serde_json::json;
 
 use super::{Draft, Drafted, refuse};
 use crate::check::{Place, Severity};
@@ -11,8 +12,8 @@ use crate::fix::consumers::selector;
 use crate::fix::pause::{Pause, in_effect};
 use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN, in_order, of_daemon_set, operator_steps, take_away};
 use crate::fix::{Act, Condition, Object, Plan, Step};
-use crate::objects::kube::{Node, Pod};
-use crate::operation::Resource;
+use crate::objects::kube::{DaemonSet, Node, Pod};
+use crate::operation::{Edit, Resource};
 use crate::say;
 use crate::state::State;
 
@@ -71,10 +72,25 @@ impl Draft<'_> {
         Ok(labels.join(","))
     }
 
+    /// After its pods were refused, the controller of a DaemonSet waits up to 1000 seconds, or until the object changes.
+    fn end_back_off(&mut self, set: &action::Object) -> Drafted {
+        const RETRIES: &str = "rookdoctor.dev/retries";
+        let read = self.facts.object::<DaemonSet>(&set.ns, &set.name)?;
+        let retries = read.and_then(|it| it.metadata.annotations.get(RETRIES)?.parse::<u32>().ok()).unwrap_or(0);
+        let patch = json!({"metadata": {"annotations": {RETRIES: retries.saturating_add(1).to_string()}}});
+        let does = say!("annotate DaemonSet {}, so that its controller creates the pods now", set.name);
+        let step = self.patch_step(set, &Edit::Merge(patch))?;
+        self.add(step.map(|it| Step { does, ..it }));
+        Ok(())
+    }
+
     pub(super) fn restart_workload(&mut self, workload: &action::Object) -> Drafted {
         let rows =
             self.facts.pods_where(&workload.ns, &self.selector(workload)?)?.iter().filter(|row| !row.is_replaced());
         let pods = self.facts.each(rows, |facts, row| facts.pod(&workload.ns, &row.name))?.all()?;
+        if pods.is_empty() && workload.is(Resource::DaemonSet) {
+            return self.end_back_off(workload);
+        }
         self.restart_pods(pods.into_iter().map(|(_, pod)| pod).collect())
     }
 

@@ -102,6 +102,8 @@ class Injection:
         if saved and cell.deletes:
             kept = {key: value for key, value in saved['metadata'].items() if key not in ('uid', 'resourceVersion')}
             self.kubectl('create', '-f', '-', stdin={**saved, 'metadata': kept})
+            if cell.needs.startswith('daemonset/'):  # ends the back-off of its controller
+                self.kubectl('annotate', '--overwrite', cell.needs, f'retry={time.time()}')
         elif saved and cell.edit and not is_healed:
             part = 'data' if 'data' in saved else 'spec'
             self.kubectl('patch', cell.edit.target, '--type', 'json', '-p', json.dumps([{'op': 'replace', 'path': f'/{part}', 'value': saved[part]}]))

@@ -42,8 +42,9 @@ has() { grep -qs . "$SCRATCH/$1"; }
 save() { kubectl get "${@:3}" -o json | jq -ce "${2//\//.}" >"$SCRATCH/$1"; }
 restore() { ! has "$1" || kubectl patch "${@:3}" --type json -p "[{\"op\": \"add\", \"path\": \"$2\", \"value\": $(recall "$1")}]"; }
 
-save_nads() { for nad in public-net cluster-net; do save "$nad" /spec -n rook-ceph "$NADS" "$nad"; done; }
+save_nads() { local nad; for nad in public-net cluster-net; do save "$nad" /spec -n rook-ceph "$NADS" "$nad"; done; }
 restore_nads() {
+    local nad
     for nad in public-net cluster-net; do
         has "$nad" || continue
         restore "$nad" /spec -n rook-ceph "$NADS" "$nad" || k create -f - <<<"{\"apiVersion\": \"k8s.cni.cncf.io/v1\",

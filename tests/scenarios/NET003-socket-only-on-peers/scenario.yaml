@@ -6,7 +6,7 @@ happens:
     message: "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox \"9d1\": plugin type=\"multus-shim\" name=\"multus-cni-network\" failed (add): CmdAdd (shim): failed to send CNI request: Post \"http://dummy/cni\": dial unix /run/multus/multus.sock: connect: connection refused"}
 write:
   rookdoctor/exec/kube-system/kube-multus-ds-x2mrj/kube-multus/inspect_cni.stdout: "listed\nconf 00-multus.conf 1\nbin multus-shim\nend\n"
-  rookdoctor/exec/kube-system/kube-multus-ds-k856l/kube-multus/inspect_cni.stdout: "listed\nconf 00-multus.conf 1\nsocket /run/multus/multus.sock\nbin multus-shim\nend\n"
+  rookdoctor/exec/kube-system/kube-multus-ds-k856l/kube-multus/inspect_cni.stdout: "listed\nconf 00-multus.conf 1\npath /run/multus/multus.sock\nbin multus-shim\nend\n"
 expect:
   finds: [{code: NET003, says: [its socket /run/multus/multus.sock is gone, on elm-01 present]}]
   roots: [NET003]

@@ -1,5 +1,6 @@
 //! Kube-OVN.
 
+pub mod address_request_wrong;
 pub mod attachment_without_subnet;
 pub mod database_nodes_disagree;
 pub mod kube_ovn_cni_unhealthy;

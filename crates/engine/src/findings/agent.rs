@@ -11,7 +11,7 @@ use crate::cluster::kube::pods::{crashing, last_words, meant_for, scheduler_evid
 use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
-use crate::hop::attachment::lacks_socket;
+use crate::hop::attachment::lacks_path;
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::operation::Resource;
 use crate::shell::Command;
@@ -169,7 +169,7 @@ pub(crate) fn unreached<'r>(
     let up = refused.iter().filter_map(|(node, failure)| Some((rows.clone().find(|row| row.node == *node)?, *failure)));
     let opened = facts.each(up, |facts, (row, _)| facts.pod(&row.ns, &row.name))?;
     let settled = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
-    let tested = facts.each(settled, |facts, ((row, _), _)| lacks_socket(facts, &row.node, socket))?;
+    let tested = facts.each(settled, |facts, ((row, _), _)| lacks_path(facts, &row.node, socket))?;
     let findings = tested.seen.into_iter().map(|(((row, failure), pod), lacked)| {
         let (summary, fix) = words(failure);
         let summary = lacked

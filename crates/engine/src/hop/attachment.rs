@@ -33,9 +33,9 @@ pub(crate) fn cni_files<'s>(facts: &Facts<'s>, node: &str) -> Result<Option<&'s 
     Ok(in_multus(facts, node, Access::cni)?.filter(|it| it.cni_binaries.iter().any(|it| it.starts_with("multus"))))
 }
 
-/// The path of this socket and a peer that has it, if the node lacks it.
-pub(crate) fn lacks_socket<'s>(facts: &Facts<'s>, node: &str, name: &str) -> Result<Option<(&'s str, &'s str)>, Gap> {
-    let path = |files: &'s NodeOutput| files.cni_sockets.iter().find(|it| it.ends_with(name)).map(String::as_str);
+/// The path of the socket or file whose name ends so, and a peer that has it, if the node lacks it.
+pub(crate) fn lacks_path<'s>(facts: &Facts<'s>, node: &str, name: &str) -> Result<Option<(&'s str, &'s str)>, Gap> {
+    let path = |files: &'s NodeOutput| files.cni_paths.iter().find(|it| it.ends_with(name)).map(String::as_str);
     let peers = optional(peers(&facts.fresh(), node, None))?.unwrap_or_default();
     let (own, peers) = both(cni_files(facts, node), facts.fresh().each(peers, |facts, it| cni_files(facts, it)))?;
     let found = peers.seen.into_iter().find_map(|(peer, files)| Some((path(files?)?, peer)));

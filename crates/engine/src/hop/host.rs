@@ -215,6 +215,22 @@ impl<'s> Hosts<'s> {
 
     /// Its end of OVN's tunnels is no address of the network that the peers' ends are in, or it has a setting that none of them has.
     pub fn tunnel(&self) -> Option<Difference<'s>> {
+        self.without_tunnel_address().or_else(|| self.tunnel_setting())
+    }
+
+    /// The link on which the tunnels of its peers end has no address in their network, although its own end is in it.
+    fn without_tunnel_address(&self) -> Option<Difference<'s>> {
+        let end = |host: &Host<'s>| host.seen.tunnel.get(ENCAP_IP)?.parse::<IpAddr>().ok();
+        let own = end(&self.own)?;
+        self.peers.iter().find_map(|peer| {
+            let (link, _) = peer.addresses().find(|(_, it)| Some(*it) == end(peer))?;
+            let network = link.addresses.iter().find(|it| it.contains(&own))?;
+            let is_lost = self.own.addresses().all(|(_, it)| !network.contains(&it));
+            self.own.seen.link(&link.name).filter(|_| is_lost).map(|_| Difference::NoAddress(link))
+        })
+    }
+
+    fn tunnel_setting(&self) -> Option<Difference<'s>> {
         self.own.seen.tunnel.iter().find_map(|(key, here)| {
             let others = Vec::from_iter(self.peers.iter().filter_map(|it| Some((*it, it.seen.tunnel.get(key)?))));
             let right = match others[..] {
@@ -282,6 +298,19 @@ mod tests {
             Difference::Tunnel { right, .. } => format!("tunnel {right}"),
             Difference::Mtu { .. } => unreachable!(),
         })
+    }
+
+    #[test]
+    fn end_of_the_tunnels_needs_its_address() {
+        let host =
+            |records: &str| NodeOutput::parse(format!("link br 1500 up\n{records}netlink\nend\n").as_bytes()).unwrap();
+        let peer = host("address br 10.1.0.1/24\ntunnel ovn-encap-ip 10.1.0.1\n");
+        let is_lost = |address: &str| {
+            let own = host(&format!("{address}tunnel ovn-encap-ip 10.1.0.2\n"));
+            let [own, peer] = [&own, &peer].map(|seen| Host { name: "", address: None, seen });
+            matches!(Hosts { own, peers: vec![peer] }.tunnel(), Some(Difference::NoAddress(it)) if it.name == "br")
+        };
+        assert_eq!(["", "address br 10.1.0.2/24\n"].map(is_lost), [true, false]);
     }
 
     #[test]

@@ -95,7 +95,7 @@ impl Inspection {
             Self::Space(directory) => shell("stat", r#"stat -f -c 'space %S %b %a %c %d' -- "$1""#, &[directory]),
             Self::Cni { configuration, binaries } => shell(
                 "cat",
-                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; case $t in *\}*) t=${t##*\}};; *) t=x;; esac; case $t in *[![:space:]]*) echo incomplete "$f";; esac; done; for f in /host/run/multus/* /host/run/openvswitch/*; do [ -S "$f" ] && echo socket "${f#/host}"; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
+                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; case $t in *\}*) t=${t##*\}};; *) t=x;; esac; case $t in *[![:space:]]*) echo incomplete "$f";; esac; done; for f in /host/run/multus/* /host/run/openvswitch/*; do [ -S "$f" ] && echo path "${f#/host}"; done; for f in whereabouts.d/*; do [ -s "$f" ] && echo path "$f"; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
                 &[configuration, binaries],
             ),
             Self::Attached(ns) => shell(

@@ -112,7 +112,15 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     // The DaemonSet wants a pod that the API server refuses.
     let is_refused = set.status.current_number_scheduled < set.status.desired_number_scheduled;
     let finding = Finding::new(severity, daemon_set.clone(), summary, remedy);
-    let finding = if is_refused { finding.denies(State::PodStarts) } else { finding };
+    let finding = match is_refused {
+        true => {
+            let does = say!(
+                "the DaemonSet wants that pod: fix what its Events report. Its controller may take 17 minutes to try again"
+            );
+            Finding { remedy: Remedy::open(does), ..finding }.denies(State::PodStarts)
+        }
+        false => finding,
+    };
     finding
         .detail(node)
         .at([Place::node(node)])

@@ -32,9 +32,12 @@ check! {
     breaks: Whereabouts,
 }
 
+/// Whether a DaemonSet of this name installs the plugin and its files, as a reconciler does not.
+pub(crate) fn is_installer(name: &str) -> bool {
+    name.contains("whereabouts") && !name.contains("reconciler")
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    // A reconciler installs nothing.
-    let is_installer = |name: &str| name.contains("whereabouts") && !name.contains("reconciler");
     let sets = Vec::from_iter(facts.daemon_sets()?.iter().filter(|it| is_installer(&it.metadata.name)));
     if sets.is_empty() {
         return Ok(Answered::NotApplicable("there are no whereabouts pods"));

@@ -3,13 +3,14 @@
 use super::{Inspected, Node, proved};
 use crate::action::{Mutation, Object};
 use crate::check::{Remedy, Text};
+use crate::checks::net::whereabouts_down::is_installer;
 use crate::checks::node::cni_not_ready::AGENTS;
 use crate::cluster::names::list;
 use crate::cluster::net::multus::multus_pods;
 use crate::facts::inspect::node::NodeOutput;
 use crate::facts::tables::PodRow;
-use crate::facts::{Gap, optional};
-use crate::hop::attachment::cni_files;
+use crate::facts::{Gap, both, optional};
+use crate::hop::attachment::{cni_files, lacks_path};
 use crate::hop::host::peers;
 use crate::products::kube_ovn;
 use crate::shell::Command;
@@ -54,7 +55,34 @@ pub(super) fn compare(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         (None, Some(_)) if !peers.is_empty() => of_multus(node, own)?,
         _ => None,
     };
-    Ok(found.unwrap_or_default())
+    Ok(found.map_or_else(|| of_whereabouts(node), |it| Ok(Some(it)))?.unwrap_or_default())
+}
+
+/// Only for an error of whereabouts: a node may have no network that needs it.
+fn of_whereabouts(node: &Node<'_, '_>) -> Result<Option<Inspected>, Gap> {
+    let facts = &node.facts.fresh();
+    if node.messages("whereabouts").chain(node.messages("storage engine")).next().is_none() {
+        return Ok(None);
+    }
+    let lacked = both(lacks_path(facts, node.name, ".kubeconfig"), lacks_path(facts, node.name, "whereabouts.conf"))?;
+    let Some((file, peer)) = lacked.0.or(lacked.1) else { return Ok(None) };
+    let Some((name, pod)) = agent(node, is_installer)? else { return Ok(None) };
+    Ok(proved(
+        "whereabouts-configuration-lost",
+        say!("{} lacks {}", node.name, file),
+        Remedy::proved(say!("restart {} on {}, which writes the file again", name, node.name)).step(restart(pod)),
+        node.evidence(file, format!("missing; on {peer} present")),
+    ))
+}
+
+/// The pod of such a DaemonSet on the node. One that is starting has not written its files yet.
+fn agent<'s>(node: &Node<'_, 's>, is_it: impl Fn(&str) -> bool) -> Result<Option<(&'s str, &'s PodRow)>, Gap> {
+    let facts = &node.facts.fresh();
+    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter().filter(|it| is_it(&it.metadata.name));
+    let tables = facts.each(sets, |facts, set| facts.pods_where(&set.metadata.namespace, &set.pod_labels()))?.seen;
+    Ok(tables
+        .into_iter()
+        .find_map(|(set, rows)| Some((&*set.metadata.name, rows.iter().find(|it| runs_here(node, it))?))))
 }
 
 fn incomplete(node: &Node<'_, '_>, file: &str) -> Text {
@@ -74,16 +102,12 @@ fn of_multus(node: &Node<'_, '_>, own: &NodeOutput) -> Result<Option<Inspected>,
     ))
 }
 
-/// `None` unless the agent that writes this file runs on the node. One that is starting has not written it yet.
+/// `None` unless the agent that writes this file runs on the node.
 fn written_again(node: &Node<'_, '_>, file: &str, cause: Text, state: &str) -> Result<Option<Inspected>, Gap> {
-    let facts = &node.facts.fresh();
-    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter().filter(|it| writes(&it.metadata.name, file));
-    let tables = facts.each(sets, |facts, set| facts.pods_where(&set.metadata.namespace, &set.pod_labels()))?.seen;
-    let agent = tables.into_iter().find_map(|(set, rows)| Some((set, rows.iter().find(|it| runs_here(node, it))?)));
-    let Some((set, pod)) = agent else { return Ok(None) };
+    let Some((name, pod)) = agent(node, |it| writes(it, file))? else { return Ok(None) };
     let does = say!(
         "restart {} on {}, which writes the file again. Do not restart Multus before that: it would take another file there for the default network",
-        set.metadata.name,
+        name,
         node.name
     );
     let remedy = Remedy::proved(does).step(restart(pod));

@@ -25,8 +25,8 @@ pub struct NodeOutput {
     pub cni_configuration: Option<Vec<(String, bool)>>,
     /// Those of these files that do not end like a JSON object.
     pub cni_incomplete: BTreeSet<String>,
-    /// Those of Multus, Kube-OVN and Open vSwitch, by their path on the node.
-    pub cni_sockets: BTreeSet<String>,
+    /// The sockets of Multus, Kube-OVN and Open vSwitch, and the files of whereabouts.
+    pub cni_paths: BTreeSet<String>,
     pub cni_binaries: BTreeSet<String>,
     /// The name of a pod, and the CNI configuration of one of its interfaces.
     pub attached: Vec<(String, String)>,
@@ -159,7 +159,7 @@ impl NodeOutput {
             ["conf", name, mentions] => self.cni_configuration.as_mut()?.push((name.into(), number(mentions)? > 0)),
             ["attached", pod, ref config @ ..] => self.attached.push((pod.into(), config.join(" "))),
             ["incomplete", name] => drop(self.cni_incomplete.insert(name.into())),
-            ["socket", path] => drop(self.cni_sockets.insert(path.into())),
+            ["path", path] => drop(self.cni_paths.insert(path.into())),
             ["bin", name] => drop(self.cni_binaries.insert(name.into())),
             ["module", name] => drop(self.modules.insert(name.into())),
             ["client", name, blocklisted, pending] => {

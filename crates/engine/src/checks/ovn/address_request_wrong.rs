@@ -1,0 +1,118 @@
+use std::net::IpAddr;
+
+use serde_json::{Value, json};
+
+use super::subnet_exhausted::sources;
+use crate::action::{Mutation, Object};
+use crate::check;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Summary, Text};
+use crate::cluster::names::grouped;
+use crate::cluster::net::networks::network;
+use crate::cluster::ovn::namespace;
+use crate::cluster::rook::daemons::is_of_rook;
+use crate::facts::{Facts, Gap};
+use crate::findings::sandbox::failures;
+use crate::objects::kube::Pod;
+use crate::objects::kube_ovn::Subnet;
+use crate::say;
+use crate::shell::Command;
+
+check! {
+    /// # What it finds
+    /// A pod asks Kube-OVN for a Subnet or an address that there is not.
+    ///
+    /// # What it looks at
+    /// The annotations `ovn.kubernetes.io/logical_switch` and `ovn.kubernetes.io/ip_address` of pods that get no address, against
+    /// the Subnets and their ranges.
+    ///
+    /// # Why it matters
+    /// The pod stays in ContainerCreating with the same error as for a full Subnet or a controller that is down. No restart helps.
+    ///
+    /// # Confirm by hand
+    /// `kubectl get pod <pod> -o jsonpath='{.metadata.annotations}'`, and `kubectl get subnets.kubeovn.io`.
+    ///
+    /// # Fix
+    /// Correct the annotation in the pod's template, or create the Subnet. Without it, the pod joins the Subnet of its namespace.
+    ///
+    /// # References
+    /// Kube-OVN: user guide, "Subnet" and "Fixed Addresses".
+    "OVN018" "address-request-wrong" Ovn,
+    needs: [Discovery, DaemonSets, Subnets, SandboxEvents, Objects],
+    breaks: Addresses,
+}
+
+const SUBNET: &str = "ovn.kubernetes.io/logical_switch";
+const ADDRESS: &str = "ovn.kubernetes.io/ip_address";
+
+struct Wrong<'s> {
+    pod: &'s Pod,
+    annotation: &'static str,
+    why: Text,
+    /// The Subnet that a mistyped name probably means.
+    right: Option<&'s str>,
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    namespace(facts)?;
+    let failures = failures(facts)?;
+    let unaddressed = failures.unaddressed();
+    let subnets = if unaddressed.is_empty() { &[] } else { facts.subnets()? };
+    let all = unaddressed
+        .iter()
+        .flat_map(|failure| failure.pods.iter().filter_map(|pod| Some((*failure, wrong(pod, subnets)?))));
+    let by_workload = grouped(all.map(|it| ((&it.1.pod.metadata.namespace, workload(it.1.pod)), it)));
+    let cluster = facts.cluster()?;
+    let findings = by_workload.values().map(|all| {
+        let (failure, wrong) = &all[0];
+        let (summary, remedy) = words(wrong);
+        let value = &wrong.pod.metadata.annotations[wrong.annotation];
+        let seen = Evidence::field(&ObjectRef::pod(wrong.pod), wrong.annotation, value);
+        let finding = failure.finding(cluster, ObjectRef::pod(wrong.pod), summary, remedy).at([network("ovn")]);
+        Finding { evidence: [vec![seen], finding.evidence].concat(), ..finding }
+    });
+    Ok(Answered::judged(findings.collect()).blind(failures.blind))
+}
+
+fn workload(pod: &Pod) -> (&str, &str) {
+    pod.workload().unwrap_or(("Pod", &pod.metadata.name))
+}
+
+fn wrong<'s>(pod: &'s Pod, subnets: &'s [Subnet]) -> Option<Wrong<'s>> {
+    let (annotations, own) = (&pod.metadata.annotations, sources(pod, "ovn", subnets));
+    if let Some(name) = annotations.get(SUBNET).filter(|it| own.is_empty() && !it.is_empty() && !subnets.is_empty()) {
+        let names = subnets.iter().map(|it| it.metadata.name.as_str());
+        let right = names.filter(|it| it.len() > 4).find(|it| strsim::damerau_levenshtein(it, name) == 1);
+        let why = say!("it requests the Subnet {}, which does not exist", name);
+        return Some(Wrong { pod, annotation: SUBNET, why, right });
+    }
+    let mut addresses = annotations.get(ADDRESS)?.split(',').filter_map(|it| it.trim().parse::<IpAddr>().ok());
+    let outside = addresses.find(|it| own.iter().flat_map(|subnet| subnet.nets()).all(|net| !net.contains(it)))?;
+    let Subnet { metadata, spec, .. } = own.first()?;
+    let why = say!(
+        "it requests the address {}, which is outside its Subnet {} ({})",
+        outside,
+        metadata.name,
+        spec.cidr_block
+    );
+    Some(Wrong { pod, annotation: ADDRESS, why, right: None })
+}
+
+fn words(Wrong { pod, annotation, why, right }: &Wrong<'_>) -> (Summary, Remedy) {
+    let ((kind, name), ns) = (workload(pod), &pod.metadata.namespace);
+    let summary = Summary::from(say!("{} {}/{} gets no address", kind, ns, name)).because(why.clone());
+    let annotations = json!({*annotation: right.map_or(Value::Null, Value::from)});
+    let patch = Mutation::patch(
+        Object::new(kind, ns, name),
+        json!({"spec": {"template": {"metadata": {"annotations": annotations}}}}),
+    );
+    // Rook would write its own template again, and those of other kinds cannot be changed.
+    let has_template = ["Deployment", "DaemonSet", "StatefulSet"].contains(&kind) && !is_of_rook(name);
+    let step = has_template.then(|| match right {
+        Some(_) => Command::from(patch).when("if the name is mistyped"),
+        None => Command::from(patch).when("if any address of its namespace's Subnet will do"),
+    });
+    (
+        summary,
+        Remedy::proved(say!("correct or remove the annotation {} where the pod is defined", *annotation)).steps(step),
+    )
+}
