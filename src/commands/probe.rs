@@ -83,26 +83,36 @@ async fn ask(live: &Live, places: &Places, turn: usize, end: Deadline) -> Result
 
 /// How many sources are measured a second time.
 const RETRIED: usize = 6;
+/// A slow path is measured again at most so many times.
+const ROUNDS: usize = 3;
 
 /// All sources at once can overload a software datapath, so those that saw loss or delay measure again, one at a time.
 /// Returns the nodes from which neither is seen any more.
 async fn retry_alone(live: &Live, places: &Places, seen: &mut [Option<Seen>], end: Deadline) -> BTreeSet<String> {
-    let suspects = |seen: &[Option<Seen>]| -> BTreeSet<_> {
-        let links = links(places, seen).into_iter().filter(|it| matches!(it.state(), State::Lossy | State::Slow));
+    let suspects = |seen: &[Option<Seen>], states: &[State]| -> BTreeSet<_> {
+        let links = links(places, seen).into_iter().filter(|it| states.contains(&it.state()));
         links.map(|it| (it.party, it.from)).collect()
     };
-    let first = suspects(seen);
-    let sources = places.askers.iter().zip(seen.iter_mut()).enumerate();
-    for (turn, (_, seen)) in sources.filter(|(_, (it, _))| first.contains(&(it.party, it.node.clone()))).take(RETRIED) {
-        let (Some(seen), Ok(again)) = (seen, ask(live, places, turn, end).await) else { continue };
-        for way in seen.ways.iter_mut().filter(|it| it.error.is_empty()) {
-            let is_measured = |it: &&Way| it.to == way.to && it.error.is_empty() && (it.sent > 0) == (way.sent > 0);
-            if let Some(again) = again.ways.iter().find(is_measured) {
-                (way.ms, way.sent, way.lost) = (again.ms, again.sent, again.lost);
+    let first = suspects(seen, &[State::Lossy, State::Slow]);
+    for round in 0..ROUNDS {
+        let left = if round == 0 { first.clone() } else { suspects(seen, &[State::Slow]) };
+        let sources = places.askers.iter().zip(seen.iter_mut()).enumerate();
+        for (turn, (_, seen)) in
+            sources.filter(|(_, (it, _))| left.contains(&(it.party, it.node.clone()))).take(RETRIED)
+        {
+            let (Some(seen), Ok(again)) = (seen, ask(live, places, turn, end).await) else { continue };
+            for way in seen.ways.iter_mut().filter(|it| it.error.is_empty()) {
+                let is_measured = |it: &&Way| it.to == way.to && it.error.is_empty() && (it.sent > 0) == (way.sent > 0);
+                let Some(again) = again.ways.iter().find(is_measured) else { continue };
+                // A busy processor only adds to a round trip.
+                way.ms = way.ms.min(again.ms);
+                if round == 0 {
+                    (way.sent, way.lost) = (again.sent, again.lost);
+                }
             }
         }
     }
-    first.difference(&suspects(seen)).map(|(_, node)| node.clone()).collect()
+    first.difference(&suspects(seen, &[State::Lossy, State::Slow])).map(|(_, node)| node.clone()).collect()
 }
 
 /// Probes all locations concurrently, up to the limit on commands sent to the server.

@@ -101,6 +101,8 @@ pub(super) const TABLE: &[Row] = &[
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * env * value"]),
     (APPLICATION, Always, Rollout, Pods, &["spec template spec securityContext fsGroupChangePolicy"]),
     (&[Common(Deployment)], Asked, Setting, Pods, &["spec template spec dnsPolicy"]),
+    (APPLICATION, Asked, Setting, Pods, &["spec template metadata annotations ovn.kubernetes.io/logical_switch", "spec template metadata annotations ovn.kubernetes.io/ip_address"]),
+    (&[Common(DaemonSet)], Always, Routine, Nothing, &["metadata annotations rookdoctor.dev/retries"]),
     (&[Common(Deployment)], Rollback, Setting, Pods, &["spec template spec"]),
 
     (CONFIG, Never, Setting, NodePlugins, &["data CSI_*_HOST_NETWORK", "data CSI_DRIVER_NAME_PREFIX", "data ROOK_CSI_DISABLE_DRIVER", "data CSI_*_ATTACH_REQUIRED"]),
