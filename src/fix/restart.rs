@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::condition::ceph::holds_nothing;
 use super::{Act, Condition, Object, Step};
 use crate::check::Text;
+use crate::checks::node::cni_not_ready::is_of_network;
 use crate::checks::opr::do_not_reconcile_left::waits;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds, optional};
 use crate::lang::listed;
-use crate::objects::kube::{DaemonSet, DisruptionBudget, Pod};
+use crate::objects::kube::{DaemonSet, DisruptionBudget, Node, Pod, condition};
 use crate::objects::rook::Storage;
 use crate::overview::devices;
 use crate::say;
@@ -26,11 +27,21 @@ pub fn of_daemon_set(facts: &Facts<'_>, pod: &Pod) -> Result<Option<[Step; 2]>, 
     let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == "DaemonSet") else { return Ok(None) };
     let (set, delete) = both(facts.object::<DaemonSet>(ns, &owner.name), take_away(facts, pod))?;
     let label = set.map(DaemonSet::pod_labels).filter(|label| !label.is_empty() && !node.is_empty());
+    // Such a node becomes Ready through the new pod, which its kubelet can start.
+    let is_cure = pod.spec.host_network && lacks_only_network(facts, node)?;
     Ok(label.map(|label| {
         let unchanged = Condition::SameRevision { ns: ns.clone(), pod: name.clone() };
-        let delete = delete.guard(Condition::NodeReady { node: node.clone() }).guard(unchanged);
-        [delete, wait_for_successor(pod, &label)]
+        let delete = if is_cure { delete } else { delete.guard(Condition::NodeReady { node: node.clone() }) };
+        [delete.guard(unchanged), wait_for_successor(pod, &label)]
     }))
+}
+
+fn lacks_only_network(facts: &Facts<'_>, node: &str) -> Result<bool, Gap> {
+    if !optional(facts.nodes())?.is_some_and(|all| all.iter().any(|it| it.name == node && !it.is_ready())) {
+        return Ok(false);
+    }
+    let node = optional(facts.object::<Node>("", node))?.flatten();
+    Ok(node.and_then(|it| condition(&it.status.conditions, "Ready")).is_some_and(is_of_network))
 }
 
 /// Takes a pod away: by eviction where it is healthy and a disruption budget covers it, else by deletion. With a

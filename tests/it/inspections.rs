@@ -244,3 +244,10 @@ fn dead_fuse_mount_is_found_behind_many_nodes_and_namespaces() {
     let diagnosis = support::run(&support::bundle(tree));
     assert_eq!(diagnosis.outcomes.iter().find(|it| it.check.code == "CSI024").unwrap().status, Status::Found);
 }
+
+#[test]
+fn node_that_lacks_only_its_network_does_not_block_the_cure() {
+    let fixture = crate::fixes::Fixture::serve(Scenario::named("NODE007-file-of-multus-cut-short").tree());
+    let ran = fixture.run("fix NODE007 --dry-run --set maintenance=no");
+    assert!(ran.says("kube-multus-ds-x2mrj") && !ran.says("NotReady"), "{ran:?}");
+}

@@ -94,14 +94,14 @@ states! {
     PodLives: Thing, "a container that keeps running", [];
     Whereabouts: Node, "whereabouts on its node", [NetworkRights, NodeUp, Booted];
     CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, NodeUp, Booted];
-    MultusInstalled: Node, "Multus installed on its node", [NodeUp, Booted, Ovs, Chassis];
+    Made: Thing, "a pod that is allowed to be created", [Admission];
+    MultusInstalled: Node, "Multus installed on its node", [Made, NodeUp, Booted, Ovs, Chassis];
     Multus: Near, "Multus on its node", [MultusInstalled, PodNetwork, KubeOvnCni, Clock, MonClock, Image, PodLives];
     Sandbox: Near, "a network for new pods", [
         Subnets, CniPlugins, Multus, Attachment, Addresses, ProviderNetwork, KubeOvnController, PodNetwork, OvnCentral,
         NetworkRights,
     ];
     // Requirements for a running, reachable pod.
-    Made: Thing, "a pod that is allowed to be created", [Admission];
     Ports: Thing, "free host ports", [];
     Claims: Thing, "a bound PVC", [];
     Placed: Thing, "a node for its pod", [Schedulable, NodeRoom, NodeReady, Ports, Claims];

@@ -30,17 +30,17 @@ impl Draft<'_> {
         let (facts, sighted, networks) = (self.facts, self.case.sighted, storage_networks(self.facts)?);
         let (books, pool) = (leaks(facts, &networks)?.unwrap_or_default(), &self.case.placed.finding.objects[0]);
         let here = books.iter().filter(|(it, _)| it.object() == *pool);
-        let is_awaited = here.clone().any(|(it, _)| it.is_full()) && waiting(facts)? > 0;
 
-        let leaked = BTreeMap::from_iter(here.flat_map(|(book, all)| {
-            let is_full = is_awaited && book.is_full();
-            all.iter().map(move |it| (sight(book, it), (it, is_full)))
-        }));
+        let mut leaked = BTreeMap::new();
+        for (book, all) in here {
+            let is_awaited = waiting(facts, book)? > 0;
+            leaked.extend(all.iter().map(|it| (sight(book, it), (it, is_awaited))));
+        }
         refuse(leaked.is_empty().then(|| say!("nothing is leaked anymore: diagnose again")))?;
         let age = |sight: &String| sighted.get(sight).map(|at| facts.now().duration_since(*at));
         let (sights, sure): (Vec<String>, Vec<&Record<'_>>) = leaked
             .iter()
-            .filter(|(sight, (_, is_full))| *is_full || age(sight) >= Some(APART))
+            .filter(|(sight, (_, is_awaited))| *is_awaited || age(sight) >= Some(APART))
             .map(|(sight, (it, _))| (sight.clone(), *it))
             .unzip();
         if sure.is_empty() {

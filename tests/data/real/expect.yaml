@@ -261,3 +261,7 @@ ovn-master-label-moved: {truth: The label kube-ovn/role=master was moved from no
 whereabouts-duplicate-address: {truth: 'The record of osd.0 was removed, and whereabouts gave its address in cluster-net to osd.1.', roots: [NET024], confidence: high, says: [192.168.30.1]}
 multus-memory: {truth: 'The memory limit of kube-multus-ds was set to 4Mi, in which runc cannot start it. Its log is empty.', roots: [NODE009], says: [4Mi], lacks_data: true}
 subnet-all-excluded: {truth: 'excludeIps of infra-pods, the Subnet of rook-ceph, covers its whole range.', roots: [OVN008], says: [infra-pods, excludeIps]}
+subnet-name-mistyped: {truth: 'The pods of the Deployment reports request the Subnet ovn-defualt.', roots: [OVN018], confidence: high, says: [ovn-defualt]}
+tunnel-address-lost: {truth: 'br-phy of node2, where its tunnels end, has lost its address. A mon there does not answer.', roots: [NET027], confidence: high, says: [br-phy, node2], lacks_data: true}
+multus-account-deleted: {truth: 'The ServiceAccount of Multus was deleted, and then its pods.', roots: [NODE013], confidence: high, says: [kube-system/multus]}
+mounted-volume-osds-blocked: {truth: 'A firewall rule of node1 drops its connections to the OSDs. ceph-fuse buffers the writes, and answers statfs.', roots: [NET027], confidence: high, says: [from node1]}

@@ -1,5 +1,7 @@
 //! The words and the commands for what a node has or lacks, unlike its peers.
 
+use std::net::IpAddr;
+
 use ipnet::IpNet;
 
 use crate::action::{Mutation, Object, Pods};
@@ -40,11 +42,14 @@ pub(crate) fn cure(facts: &Facts<'_>, hosts: &Hosts<'_>, difference: &Difference
     let is_free = |it: &IpNet| {
         nads.is_some_and(|all| all.iter().flat_map(|it| it.ipam().spans()).all(|span| !span.holds(it.addr())))
     };
+    let tunnel_end = |link: &Link| {
+        let end: IpAddr = hosts.own.seen.tunnel.get(ENCAP_IP)?.parse().ok()?;
+        IpNet::new(end, link.addresses.iter().find(|it| it.contains(&end))?.prefix_len()).ok()
+    };
     let addressed = |link: &Link| {
         let unknown = |like: &IpNet| format!("<address>/{}", like.prefix_len());
-        let address = hosts
-            .address_on(link)
-            .filter(is_free)
+        let address = tunnel_end(link)
+            .or_else(|| hosts.address_on(link).filter(is_free))
             .map(|it| it.to_string())
             .or_else(|| link.addresses.first().map(unknown));
         Vec::from_iter(address.map(|it| format!("ip address add {it} dev {}", quoted(&link.name))))
@@ -52,7 +57,7 @@ pub(crate) fn cure(facts: &Facts<'_>, hosts: &Hosts<'_>, difference: &Difference
     let on_host = |does: Text, commands: Vec<String>| {
         let does = say!("{}, and add that to its network configuration, so that it lasts", does);
         let step = Command::changes(commands.join(" && ")).on(node);
-        let is_derived = matches!(difference, Difference::NoLink(it) | Difference::NoAddress(it) if hosts.address_on(it).is_some_and(|it| is_free(&it)));
+        let is_derived = matches!(difference, Difference::NoLink(it) | Difference::NoAddress(it) if tunnel_end(it).is_none() && hosts.address_on(it).is_some_and(|it| is_free(&it)));
         Remedy::proved(does).step(if is_derived {
             step.note("the address is derived from those of the other nodes; use its old one if that differs")
         } else {

@@ -226,7 +226,7 @@ impl<'s> Hosts<'s> {
             let (link, _) = peer.addresses().find(|(_, it)| Some(*it) == end(peer))?;
             let network = link.addresses.iter().find(|it| it.contains(&own))?;
             let is_lost = self.own.addresses().all(|(_, it)| !network.contains(&it));
-            self.own.seen.link(&link.name).filter(|_| is_lost).map(|_| Difference::NoAddress(link))
+            self.own.seen.link(&link.name).filter(|here| is_lost && !here.is_down).map(|_| Difference::NoAddress(link))
         })
     }
 

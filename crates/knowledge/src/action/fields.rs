@@ -101,7 +101,6 @@ pub(super) const TABLE: &[Row] = &[
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * env * value"]),
     (APPLICATION, Always, Rollout, Pods, &["spec template spec securityContext fsGroupChangePolicy"]),
     (&[Common(Deployment)], Asked, Setting, Pods, &["spec template spec dnsPolicy"]),
-    (APPLICATION, Asked, Setting, Pods, &["spec template metadata annotations ovn.kubernetes.io/logical_switch", "spec template metadata annotations ovn.kubernetes.io/ip_address"]),
     (&[Common(DaemonSet)], Always, Routine, Nothing, &["metadata annotations rookdoctor.dev/retries"]),
     (&[Common(Deployment)], Rollback, Setting, Pods, &["spec template spec"]),
 

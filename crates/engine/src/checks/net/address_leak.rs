@@ -6,10 +6,11 @@ use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::cure::records::{SHOWN, evidence, release};
 use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both, optional};
-use crate::findings::sandbox::{Blame, failures};
+use crate::findings::sandbox::{Blame, by_network};
 use crate::hop::records::{Book, Record, books, without_pod};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::Addresses;
+use crate::objects::multus::NetworkAttachment;
 use crate::products::whereabouts::{CONFIG, RECONCILER, RECONCILER_MANIFEST};
 use crate::{plural, say};
 
@@ -57,21 +58,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(books) => books,
         Err(answered) => return Ok(answered),
     };
-    let waiting =
-        if books.iter().any(|(book, leaks)| book.is_full() && !leaks.is_empty()) { waiting(facts)? } else { 0 };
     // Two ranges of one pool are one finding.
     let mut findings: BTreeMap<&str, Finding> = BTreeMap::new();
     for (book, leaks) in books.iter().filter(|(_, leaks)| !leaks.is_empty()) {
+        let waiting = waiting(facts, book)?;
         let finding = findings.entry(&book.pool.metadata.name).or_insert_with(|| finding_of(book, leaks, waiting));
         finding.at.insert(book.network.place());
     }
     Ok(Answered::judged(findings.into_values().collect()))
 }
 
-/// How many pods get no address from whereabouts.
-pub fn waiting(facts: &Facts<'_>) -> Result<usize, Gap> {
-    let failures = optional(failures(&facts.fresh()))?;
-    Ok(failures.iter().flat_map(|it| it.blamed_on(Blame::PoolExhausted)).map(|it| it.events.len()).sum())
+/// How many of the pods that were looked at get no address, as this range is full.
+pub fn waiting(facts: &Facts<'_>, book: &Book<'_>) -> Result<usize, Gap> {
+    let read = if book.is_full() { optional(by_network(&facts.fresh(), Blame::PoolExhausted))? } else { None };
+    let is_own = |nad: &NetworkAttachment| nad.full_name() == book.network.selection.full_name();
+    let own = read.into_iter().flat_map(|(all, _)| all).filter(|(nad, _)| nad.is_none_or(is_own));
+    Ok(own.flat_map(|(_, failures)| failures).map(|it| it.pods.len()).sum())
 }
 
 /// The error says why the question does not arise.
@@ -120,7 +122,7 @@ fn finding_of(book: &Book<'_>, leaks: &[Record<'_>], waiting: usize) -> Finding 
     let (steps, seen) = (leaks.iter().take(SHOWN), leaks.iter().take(SHOWN).flat_map(|it| evidence(book, it)));
     let steps = Vec::from_iter(steps.map(|it| release(book, it)));
     let cure = Vec::from_iter(steps.iter().flat_map(|it| it.writes()).take(1).cloned());
-    let (severity, summary, remedy) = if book.is_full() && waiting > 0 {
+    let (severity, summary, remedy) = if waiting > 0 {
         let headline = say!(
             "the range of {} is full: whereabouts holds {} for pods that no longer exist",
             book.network.name(),

@@ -13,7 +13,6 @@ use crate::objects::multus::interfaces;
 use crate::products::multus;
 use crate::say;
 use crate::shell::Command;
-use crate::state::State;
 
 check! {
     /// # What it finds
@@ -117,7 +116,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
             let does = say!(
                 "the DaemonSet wants that pod: fix what its Events report. Its controller may take 17 minutes to try again"
             );
-            Finding { remedy: Remedy::open(does), ..finding }.denies(State::PodStarts)
+            Finding { remedy: Remedy::open(does), ..finding }
         }
         false => finding,
     };

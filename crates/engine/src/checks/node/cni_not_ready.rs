@@ -148,7 +148,7 @@ fn unavailable(row: &NodeRow, said: &Condition, agent: Option<&DaemonSet>) -> Fi
 }
 
 /// Whether the kubelet lives and lacks nothing but the network of its pods.
-pub(super) fn is_of_network(ready: &Condition) -> bool {
+pub fn is_of_network(ready: &Condition) -> bool {
     let words = ["NetworkPluginNotReady", "cni plugin not initialized", "network plugin is not ready"];
     ready.status == "False" && words.iter().any(|word| ready.message.contains(word))
 }

@@ -80,13 +80,16 @@ fn workload(pod: &Pod) -> (&str, &str) {
 fn wrong<'s>(pod: &'s Pod, subnets: &'s [Subnet]) -> Option<Wrong<'s>> {
     let (annotations, own) = (&pod.metadata.annotations, sources(pod, "ovn", subnets));
     if let Some(name) = annotations.get(SUBNET).filter(|it| own.is_empty() && !it.is_empty() && !subnets.is_empty()) {
-        let names = subnets.iter().map(|it| it.metadata.name.as_str());
-        let right = names.filter(|it| it.len() > 4).find(|it| strsim::damerau_levenshtein(it, name) == 1);
+        // Any other may be that of another tenant.
+        let usual = subnets.iter().filter(|it| it.spec.default || it.spec.namespaces.contains(&pod.metadata.namespace));
+        let right = usual.map(|it| it.metadata.name.as_str()).find(|it| strsim::damerau_levenshtein(it, name) == 1);
         let why = say!("it requests the Subnet {}, which does not exist", name);
         return Some(Wrong { pod, annotation: SUBNET, why, right });
     }
     let mut addresses = annotations.get(ADDRESS)?.split(',').filter_map(|it| it.trim().parse::<IpAddr>().ok());
-    let outside = addresses.find(|it| own.iter().flat_map(|subnet| subnet.nets()).all(|net| !net.contains(it)))?;
+    // A namespace can also get its Subnet by a selector or from its VPC.
+    let possible = if annotations.contains_key(SUBNET) { own.clone() } else { subnets.iter().collect() };
+    let outside = addresses.find(|it| possible.iter().flat_map(|subnet| subnet.nets()).all(|net| !net.contains(it)))?;
     let Subnet { metadata, spec, .. } = own.first()?;
     let why = say!(
         "it requests the address {}, which is outside its Subnet {} ({})",
@@ -113,6 +116,10 @@ fn words(Wrong { pod, annotation, why, right }: &Wrong<'_>) -> (Summary, Remedy)
     });
     (
         summary,
-        Remedy::proved(say!("correct or remove the annotation {} where the pod is defined", *annotation)).steps(step),
+        Remedy::proved(say!(
+            "correct or remove the annotation {} where the pod is defined, or create what it names",
+            *annotation
+        ))
+        .steps(step),
     )
 }
