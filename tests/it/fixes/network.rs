@@ -1,5 +1,7 @@
 //! The cures of the pod network and of host ports.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::{Fixture, capture, tree};
@@ -13,10 +15,26 @@ fn plan(fixture: &Fixture, arguments: &str) -> String {
     Value::from(proposals).to_string()
 }
 
+/// No pod waits, so the first run only records what it sees.
+fn seen_before(scenario: &str) -> Fixture {
+    let fixture = Fixture::of(scenario);
+    assert!(fixture.run("fix NET015 --yes").says("try again in ten minutes"));
+    assert_eq!(fixture.double.writes(), [] as [&str; 0]);
+    fixture.double.advance(Duration::from_secs(11 * 60));
+    fixture
+}
+
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn leaks_of_a_full_range_are_released_at_once() {
-    let fixture = Fixture::of("NET015-range-full-of-leaks");
+fn leaks_are_released_at_once_for_a_pod_that_waits() {
+    let plan = plan(&Fixture::serve(capture("whereabouts-range-leaked")), "NET015");
+    assert!(plan.contains("from the allocations of") && !plan.contains("try again in ten minutes"), "{plan}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn all_leaks_of_a_full_range_are_released() {
+    let fixture = seen_before("NET015-range-full-of-leaks");
     let allocations = || fixture.double.object(POOL.0, POOL.1, POOL.2).unwrap()["spec"]["allocations"].clone();
     let mut expected = allocations();
     json_patch::merge(&mut expected, &json!({"18": null, "19": null, "20": null}));
@@ -27,7 +45,7 @@ fn leaks_of_a_full_range_are_released_at_once() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn reservations_without_an_allocation_are_released() {
-    let fixture = Fixture::of("NET015-reservations-fill-the-range");
+    let fixture = seen_before("NET015-reservations-fill-the-range");
     let ran = fixture.run("fix NET015 --yes");
     assert_eq!((ran.code, fixture.changes_made().len()), (Some(0), 3), "{ran:?}");
     assert!(fixture.changes_made().iter().all(|it| it.contains("overlappingrangeipreservations")));
