@@ -18,7 +18,7 @@ use tokio::time::Instant;
 
 use self::change::{Change, change};
 use self::guards::{harm, refused};
-use self::working::Working;
+use self::working::{Working, is_only_silent};
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
 use super::{Act, Condition, Step, pause};
@@ -400,10 +400,12 @@ impl Applying<'_> {
     async fn verify(&self, goal: Option<&Goal>, before: &Working, lease: &mut Lease) -> Ended {
         /// A pod may crash once while what it needs restarts.
         const FAILS_AT_MOST: Duration = Duration::from_secs(30);
+        /// Flows are programmed again, and the mons hold an election.
+        const CEPH_SILENT_AT_MOST: Duration = Duration::from_secs(180);
         if goal.is_some() {
             (self.tell)(News::Verifying);
         }
-        let (end, mut worse_since) = (Instant::now() + self.pace.verify, None);
+        let (end, mut worse_since, mut was_silent) = (Instant::now() + self.pace.verify, None, false);
         loop {
             let found = match goal {
                 Some(goal) => left_of(goal.progress(&self.live.reopened(), self.cluster).await),
@@ -414,9 +416,14 @@ impl Applying<'_> {
             if left.is_empty() {
                 return if goal.is_some() { Ended::Verified } else { part_applied() };
             }
+            // What shows once Ceph answers again gets its own time.
+            if std::mem::replace(&mut was_silent, is_only_silent(&left)) != was_silent {
+                worse_since = None;
+            }
             worse_since =
                 (is_worse(&left) || has_new_root_cause(&left)).then(|| worse_since.unwrap_or_else(Instant::now));
-            if worse_since.is_some_and(|it| it.elapsed() >= FAILS_AT_MOST) {
+            let patience = if was_silent { CEPH_SILENT_AT_MOST } else { FAILS_AT_MOST };
+            if worse_since.is_some_and(|it| it.elapsed() >= patience) {
                 return Ended::NotVerified { left };
             }
             if self.stopped() {

@@ -270,6 +270,8 @@ fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), 
         }
         _ if matches!(ended, Ended::NotVerified { left } if has_new_root_cause(left)) => {
             lines.push(say!("applied, but the cluster has a {} ({})", why, id));
+            lines
+                .extend(stands.then(|| say!("the original fault is gone, and an undo brings it back: diagnose first")));
             lines.extend(undo);
         }
         ("notVerified", _) => {

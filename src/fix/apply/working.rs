@@ -16,8 +16,16 @@ use crate::objects::kube::DaemonSet;
 /// Begins an entry of `Ended::NotVerified` about something that worked before the fix. Journals store it.
 pub(crate) const BROKEN: &str = "worked before, and has failed: ";
 
+const SILENT: &str = "Ceph (it does not answer)";
+
 pub(crate) fn is_worse(left: &[String]) -> bool {
     left.iter().any(|it| it.starts_with(BROKEN))
+}
+
+/// Whether all that has failed is that Ceph does not answer, as while the network of its pods comes back.
+pub(super) fn is_only_silent(left: &[String]) -> bool {
+    let mut broken = left.iter().filter_map(|it| it.strip_prefix(BROKEN)).peekable();
+    broken.peek().is_some() && broken.all(|it| it == SILENT)
 }
 
 /// The workloads in a plan's reach that have all their replicas, and what Ceph has up.
@@ -85,7 +93,7 @@ impl Working {
                 suspects.extend((now.osds < before.osds).then(|| Subject::daemons("osd")));
                 suspects.extend((before.are_pgs_active && !now.are_pgs_active).then_some(Subject::Pgs));
             }
-            (Some(_), None) => lost.push(format!("{BROKEN}Ceph (it does not answer)")),
+            (Some(_), None) => lost.push(format!("{BROKEN}{SILENT}")),
             (None, _) => {}
         }
         let statuses = facts.each(suspects, status)?;
@@ -121,4 +129,16 @@ fn unreconciled(facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
 
 fn cannot_look(unknown: &Unknown) -> String {
     goal::cannot_look(&unknown.fact, &unknown.why)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn silence_gets_more_time_only_if_nothing_else_has_failed() {
+        let [silent, mon] = [SILENT, "Deployment rook-ceph-mon-a"].map(|it| format!("{BROKEN}{it}"));
+        assert!(is_only_silent(&[silent.clone(), "OSD009 (cannot look: timeout)".into()]));
+        assert!(!is_only_silent(&[silent, mon]) && !is_only_silent(&[]));
+    }
 }

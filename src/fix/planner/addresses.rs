@@ -33,7 +33,7 @@ impl Draft<'_> {
 
         let mut leaked = BTreeMap::new();
         for (book, all) in here {
-            let is_awaited = waiting(facts, book)? > 0;
+            let is_awaited = waiting(facts, book)?.at_least > 0;
             leaked.extend(all.iter().map(|it| (sight(book, it), (it, is_awaited))));
         }
         refuse(leaked.is_empty().then(|| say!("nothing is leaked anymore: diagnose again")))?;

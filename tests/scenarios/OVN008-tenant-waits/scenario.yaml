@@ -1,4 +1,4 @@
-about: The Subnet of a tenant's namespace is used up and a pod there waits; the default Subnet has room.
+about: The Subnet of a tenant's namespace is used up and a pod there waits; a neighbour keeps it from being widened, and the default Subnet has room.
 base: healthy-multus-kubeovn
 happens:
 - wait: {pod: kube-ovn-pinger-mbs69, since: 12m 30s}
@@ -14,6 +14,11 @@ add:
         metadata: {name: infra, creationTimestamp: "2026-01-20T08:00:00Z"}
         spec: {cidrBlock: 10.50.0.0/29, gateway: 10.50.0.1, excludeIps: [10.50.0.1], provider: ovn, vpc: ovn-cluster, namespaces: [kube-system], natOutgoing: true, protocol: IPv4}
         status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
+      - apiVersion: kubeovn.io/v1
+        kind: Subnet
+        metadata: {name: neighbour, creationTimestamp: "2026-01-20T08:00:00Z"}
+        spec: {cidrBlock: 10.50.0.8/29, gateway: 10.50.0.9, excludeIps: [10.50.0.9], provider: ovn, vpc: ovn-cluster, protocol: IPv4}
+        status: {v4availableIPs: 5, v4usingIPs: 0, v6availableIPs: 0, v6usingIPs: 0}
 expect:
   finds:
     - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, never: ['delete ips'], says: ['"natOutgoing":true', "1 of the pods checked are waiting for one (0 from Rook)"]}

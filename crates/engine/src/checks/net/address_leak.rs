@@ -9,7 +9,7 @@ use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both, optional};
 use crate::findings::sandbox::{Blame, by_network};
 use crate::hop::records::{Book, Record, books, without_pod};
 use crate::objects::address::is_masked;
-use crate::objects::ceph::Addresses;
+use crate::objects::ceph::{Addresses, Status, host};
 use crate::objects::multus::NetworkAttachment;
 use crate::products::whereabouts::{CONFIG, RECONCILER, RECONCILER_MANIFEST};
 use crate::{plural, say};
@@ -20,8 +20,8 @@ check! {
     ///
     /// # What it looks at
     /// The whereabouts IPPools and reservations behind the cluster's storage networks: records whose pod no longer exists. Each is
-    /// reported only if all nodes are Ready, since a lost node keeps running its pods, and if neither a pod's
-    /// network-status nor Ceph's own maps (OSDs, monitors, MDS) still have the address.
+    /// reported only if all nodes are Ready and no Event tells of a deleted one, since a lost node keeps running its pods,
+    /// and if neither a pod's network-status nor Ceph's own maps (OSDs, mons, MDS, mgr, gateways) still have the address.
     ///
     /// # Why it matters
     /// A node that goes down without a clean shutdown never releases its pods' addresses. whereabouts looks for such
@@ -44,6 +44,7 @@ check! {
     "NET015" "address-leak" Net,
     needs: [
         Discovery, CephClusters, NetworkAttachments, IpPools, Nodes, OsdDump, FsDump, QuorumStatus, PodTables, Objects,
+        NodeEvents, CephStatus,
     ],
     breaks: Returned,
     cures: ReleaseAddresses,
@@ -68,12 +69,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.into_values().collect()))
 }
 
-/// How many of the pods that were looked at get no address, as this range is full.
-pub fn waiting(facts: &Facts<'_>, book: &Book<'_>) -> Result<usize, Gap> {
+/// The pods that get no address, as a range is full.
+#[derive(Clone, Copy, Default)]
+pub struct Waiting {
+    /// Only a few are opened on each node.
+    pub at_least: usize,
+    /// An Event outlasts the wait.
+    at_most: usize,
+}
+
+pub fn waiting(facts: &Facts<'_>, book: &Book<'_>) -> Result<Waiting, Gap> {
     let read = if book.is_full() { optional(by_network(&facts.fresh(), Blame::PoolExhausted))? } else { None };
     let is_own = |nad: &NetworkAttachment| nad.full_name() == book.network.selection.full_name();
     let own = read.into_iter().flat_map(|(all, _)| all).filter(|(nad, _)| nad.is_none_or(is_own));
-    Ok(own.flat_map(|(_, failures)| failures).map(|it| it.pods.len()).sum())
+    Ok(own.flat_map(|(_, failures)| failures).fold(Waiting::default(), |sum, it| Waiting {
+        at_least: sum.at_least + it.pods.len(),
+        at_most: sum.at_most + it.events.len(),
+    }))
 }
 
 /// The error says why the question does not arise.
@@ -84,7 +96,14 @@ pub fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Resul
     }
     let mut gone = without_pod(facts, &books)?;
     if gone.iter().any(|it| !it.is_empty()) {
-        if !facts.nodes()?.iter().all(|node| node.is_ready()) {
+        let (nodes, events) = both(facts.nodes(), facts.node_events())?;
+        let names = BTreeSet::from_iter(nodes.iter().map(|it| &it.name));
+        if events.iter().any(|it| it.reason == "RemovingNode" && !names.contains(&it.involved_object.name)) {
+            return Ok(Err(Answered::NotApplicable(
+                "a Node was deleted: pods that are gone from the API may still be running there",
+            )));
+        }
+        if !nodes.iter().all(|node| node.is_ready()) {
             return Ok(Err(Answered::NotApplicable(
                 "a node is not Ready: pods that are gone from the API may still be running there",
             )));
@@ -97,7 +116,8 @@ pub fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Resul
 
 /// Addresses that Ceph's maps hold for running daemons.
 fn in_ceph(facts: &Facts<'_>) -> Result<BTreeSet<IpAddr>, Gap> {
-    let (osds, (mons, filesystems)) = both(facts.osd_dump(), both(facts.quorum_status(), facts.fs_dump()))?;
+    let ((osds, status), (mons, filesystems)) =
+        both(both(facts.osd_dump(), facts.ceph_status()), both(facts.quorum_status(), facts.fs_dump()))?;
     let osds = osds.osds.iter().filter(|osd| osd.up == 1).flat_map(|osd| [&osd.public_addrs, &osd.cluster_addrs]);
     let mons = mons.monmap.mons.iter().map(|mon| &mon.public_addrs);
     let active = filesystems.filesystems.iter().flat_map(|filesystem| filesystem.mdsmap.info.values());
@@ -107,10 +127,19 @@ fn in_ceph(facts: &Facts<'_>) -> Result<BTreeSet<IpAddr>, Gap> {
         let fact = Fact::Ceph { ns: facts.cluster()?.ns.clone(), command: CephCommand::OsdDump };
         return Err(Gap::Unknown(Unknown { fact, why: Why::Malformed("its addresses are masked".into()) }));
     }
-    Ok(all.into_iter().filter_map(|address| address.host().parse().ok()).collect())
+    let hosts = all.into_iter().map(|address| address.host()).chain(service_hosts(status));
+    Ok(hosts.filter_map(|it| it.parse().ok()).collect())
 }
 
-fn finding_of(book: &Book<'_>, leaks: &[Record<'_>], waiting: usize) -> Finding {
+/// Where the active mgr serves, and the daemons of the service map: RGW, NFS and the mirrors.
+fn service_hosts(status: &Status) -> impl Iterator<Item = &str> {
+    let urls = status.mgrmap.services.values().filter_map(|it| it.split('/').nth(2));
+    let services = status.whole["servicemap"]["services"].as_object().into_iter().flat_map(|it| it.values());
+    let daemons = services.filter_map(|it| it["daemons"].as_object()).flat_map(|it| it.values());
+    urls.chain(daemons.filter_map(|it| it["addr"].as_str())).map(host)
+}
+
+fn finding_of(book: &Book<'_>, leaks: &[Record<'_>], waiting: Waiting) -> Finding {
     let count = plural!(leaks.len(), "1 address", "{} addresses");
     let summary = say!(
         "the {} network {} still holds {} for pods that no longer exist, starting with {}",
@@ -122,17 +151,23 @@ fn finding_of(book: &Book<'_>, leaks: &[Record<'_>], waiting: usize) -> Finding 
     let (steps, seen) = (leaks.iter().take(SHOWN), leaks.iter().take(SHOWN).flat_map(|it| evidence(book, it)));
     let steps = Vec::from_iter(steps.map(|it| release(book, it)));
     let cure = Vec::from_iter(steps.iter().flat_map(|it| it.writes()).take(1).cloned());
-    let (severity, summary, remedy) = if waiting > 0 {
+    let (severity, summary, remedy) = if waiting.at_least > 0 {
         let headline = say!(
             "the range of {} is full: whereabouts holds {} for pods that no longer exist",
             book.network.name(),
             count
         );
-        let does = match leaks.len() >= waiting {
-            true => say!(
+        let does = match leaks.len() {
+            count if count >= waiting.at_most => say!(
                 "release those addresses; waiting pods then start automatically. A wider range would only fill up again"
             ),
-            false => say!("release those addresses. {} pods wait for one, so the range has to be wider too", waiting),
+            count if count >= waiting.at_least => {
+                say!("release those addresses. If pods still wait after that, the range has to be wider too")
+            }
+            _ => say!(
+                "release those addresses. {} pods wait for one, so the range has to be wider too",
+                waiting.at_least
+            ),
         };
         (Severity::Warning, summary.with_headline(headline), Remedy::proved(does).steps(steps).auto_with(cure))
     } else {

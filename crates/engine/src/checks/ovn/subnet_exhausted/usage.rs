@@ -49,6 +49,9 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
     if !kept.is_empty() {
         clauses.push(say!("{} are kept without a pod: {}", kept.len(), names(&kept)));
     }
+    if let Some(others) = recorded.filter(|it| counted > 2 * it).map(|it| counted - it) {
+        clauses.push(say!("{} have neither a pod nor an IP object, like those of Vips and EIPs", others));
+    }
     let mut remedy = finding.remedy.clone();
     let object = Object::new(&kinds::SUBNET.resource(), "", &subnet.metadata.name);
     let mut first = |does: Text, step: Command| {
@@ -70,7 +73,7 @@ pub(super) fn explain(facts: &Facts<'_>, subnet: &Subnet, finding: Finding) -> R
             say!("take the ranges out of excludeIps of {}", subnet.metadata.name),
             Command::from(patch).when("if nothing else uses the excluded addresses"),
         );
-    } else if is_leaking || recorded.is_some_and(|it| counted > 2 * it) {
+    } else if is_leaking {
         first(
             say!(
                 "restart kube-ovn-controller, which collects the addresses of deleted pods when it starts. It keeps those of StatefulSets, virtual machines and Vips"

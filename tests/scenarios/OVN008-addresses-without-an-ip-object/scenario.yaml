@@ -1,0 +1,21 @@
+about: Vips hold the addresses of a full Subnet. They have no IP objects, and a restart of the controller keeps them.
+base: healthy-multus-kubeovn
+happens:
+- wait: {pod: kube-ovn-pinger-mbs69, since: 12m 30s}
+- event: {about: Pod/kube-system/kube-ovn-pinger-mbs69, reason: FailedCreatePodSandBox, since: 12m 24s, last: 1m 43s, count: 20,
+    message: "failed to setup network for sandbox \"3eb2\": plugin type=\"kube-ovn\" failed (add): RPC failed; request ip return 500 no address allocated to pod kube-system/kube-ovn-pinger-mbs69 provider ovn, please see kube-ovn-controller logs to find errors"}
+patch:
+  - {path: namespaces/kube-system/core/pods.yaml, name: kube-ovn-pinger-mbs69, merge: {metadata: {annotations: null}}}
+add:
+  - path: cluster-scoped-resources/kubeovn.io/subnets.yaml
+    objects:
+      - apiVersion: kubeovn.io/v1
+        kind: Subnet
+        metadata: {name: infra, creationTimestamp: "2026-01-20T08:00:00Z"}
+        spec: {cidrBlock: 10.50.0.0/29, gateway: 10.50.0.1, excludeIps: [10.50.0.1], provider: ovn, vpc: ovn-cluster, namespaces: [kube-system], natOutgoing: true, protocol: IPv4}
+        status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
+expect:
+  finds:
+    - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, never: ['rollout restart'], says: ["5 have neither a pod nor an IP object", "10.50.0.0/27"]}
+  roots: [OVN008]
+  below: {NET023: OVN008, OVN005: NET023}
