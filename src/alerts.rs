@@ -3,6 +3,7 @@
 pub(crate) mod attribution;
 pub(crate) mod human;
 pub(crate) mod metrics;
+pub(crate) mod notification;
 pub(crate) mod rules;
 pub(crate) mod trends;
 

@@ -121,8 +121,16 @@ pub enum Command {
     /// Explain why an object or a Ceph daemon is unhealthy, or why an alert fires
     Why {
         /// web-0, pvc/shop/data, deploy/web, ns/shop, cephfs/NAME, pool/NAME, osd.3; or alert/NAME, alert/all. -n is its namespace
-        #[arg(value_name = "OBJECT")]
+        #[arg(
+            value_name = "OBJECT",
+            default_value = "",
+            hide_default_value = true,
+            required_unless_present = "filename"
+        )]
         object: String,
+        /// Explain the alerts in this JSON from Alertmanager (a webhook, its API or amtool); - for stdin
+        #[arg(short, long, value_name = "PATH", conflicts_with = "object")]
+        filename: Option<PathBuf>,
     },
     /// Trace a volume from pod to disks, or show the impact of losing an OSD, node or pool
     Trace {
@@ -145,6 +153,12 @@ pub enum Command {
     Capture(Capture),
     /// Compare a cluster with an earlier bundle or report
     Diff(Diff),
+    /// Merge the captures of an incident and the fixes applied from here into one account
+    Postmortem {
+        /// Bundles of one cluster, in any order
+        #[arg(value_name = "CAPTURE", required = true)]
+        captures: Vec<PathBuf>,
+    },
     /// Serve a bundle to kubectl and k9s, read-only
     Serve(Serve),
     /// Diagnose, and write the report to a ConfigMap, Events and metrics

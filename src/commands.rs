@@ -15,6 +15,7 @@ mod manifests;
 mod mcp;
 mod opening;
 mod output;
+mod postmortem;
 mod preflight;
 mod probe;
 mod progress;
@@ -49,7 +50,9 @@ pub fn run_invocation(Invocation { cli, baseline, top }: &Invocation, screen: &S
     let (format, lang) = (cli.output.output, cli.output.language(screen));
     match &cli.command {
         None | Some(Command::Diagnose) => return diagnose::run(cli, baseline, screen),
-        Some(Command::Why { object }) => return why::run(cli, object, screen),
+        Some(Command::Why { filename: Some(path), .. }) => return why::alert::of_notification(cli, path, screen),
+        Some(Command::Why { object, .. }) => return why::run(cli, object, screen),
+        Some(Command::Postmortem { captures }) => return postmortem::run(cli, captures, screen),
         Some(Command::Trace { object }) => return trace::run(cli, object, screen),
         Some(Command::Watch(flags)) => return watch::run(cli, flags, screen),
         Some(Command::Fix(flags)) => return fix::run(cli, flags, baseline, screen),
@@ -101,10 +104,11 @@ fn print<T: Serialize>(
 ) -> anyhow::Result<()> {
     match format {
         Format::Human => screen.show(&human(value))?,
+        Format::Markdown => screen.write(&screen.aim().aimed(&human(value)))?,
         Format::Json => screen.write(&json::json(&screen.aimed(value))?)?,
         Format::Yaml => screen.write(&json::yaml(&screen.aimed(value))?)?,
         // The command line lets these through only for commands that print documents of their own.
-        Format::Markdown | Format::Html | Format::Junit | Format::Prometheus | Format::Sarif => {
+        Format::Html | Format::Junit | Format::Prometheus | Format::Sarif => {
             anyhow::bail!("this is not printed in that format")
         }
     }

@@ -1,5 +1,6 @@
 //! Lines of a page: indented, wrapped to its width, painted.
 
+pub(crate) mod markdown;
 mod tree;
 
 use owo_colors::OwoColorize;
@@ -46,11 +47,17 @@ const WIDE: usize = 100;
 pub struct Page {
     width: usize,
     text: String,
+    is_markdown: bool,
 }
 
 impl Page {
     pub fn new(width: usize) -> Self {
-        Self { width, text: String::new() }
+        Self { width, text: String::new(), is_markdown: false }
+    }
+
+    /// For a ticket: the same lines as a title, headings and lists, without colours or line breaks.
+    pub fn markdown() -> Self {
+        Self { is_markdown: true, ..Self::new(WIDE) }
     }
 
     pub fn width(&self) -> usize {
@@ -76,11 +83,16 @@ impl Page {
     }
 
     pub fn blank(&mut self) {
-        self.text.push('\n');
+        if !self.is_markdown {
+            self.text.push('\n');
+        }
     }
 
     /// One line, never wrapped.
     pub fn line(&mut self, indent: &str, ink: Ink, text: &str) {
+        if self.is_markdown {
+            return markdown::add(&mut self.text, &[(Ink::Plain, indent)], ink, text);
+        }
         self.text.push_str(indent);
         self.text.push_str(&ink.paint(text));
         self.blank();
@@ -98,6 +110,10 @@ impl Page {
 
     /// The name of a part of the page.
     pub fn heading(&mut self, text: &str) {
+        if self.is_markdown {
+            let gap = if self.ends_with_blank() { "" } else { "\n" };
+            return self.text.push_str(&format!("{gap}## {}\n\n", markdown::plain(text)));
+        }
         self.blank();
         self.line("", Ink::Bold, text);
     }
@@ -148,6 +164,10 @@ impl Page {
 
     /// Like [`Self::hang`], on one line, however long.
     pub fn hang_unwrapped(&mut self, first: &[(Ink, &str)], ink: Ink, text: &str) {
+        if self.is_markdown {
+            // Only a command is too good to wrap, and bold.
+            return markdown::add(&mut self.text, first, if ink == Ink::Bold { Ink::Command } else { ink }, text);
+        }
         for (ink, piece) in first {
             self.text.push_str(&ink.paint(piece));
         }
@@ -156,6 +176,9 @@ impl Page {
 
     /// The same, where the following lines begin with pieces of their own (the trunk of a tree).
     pub fn hang_below(&mut self, first: &[(Ink, &str)], rest: &[(Ink, &str)], ink: Ink, text: &str) {
+        if self.is_markdown {
+            return markdown::add(&mut self.text, first, ink, text);
+        }
         let width = |pieces: &[(Ink, &str)]| pieces.iter().map(|(_, piece)| display_width(piece)).sum::<usize>();
         let room = self.width.saturating_sub(width(first).max(width(rest))).max(20);
         for (at, line) in wrap(text, room).iter().enumerate() {

@@ -16,6 +16,7 @@ pub(crate) mod headline;
 pub(crate) mod hops;
 pub mod html;
 pub mod human;
+pub mod impact;
 pub mod json;
 pub mod junit;
 mod maintenance;
@@ -135,6 +136,8 @@ pub struct Report {
     pub cluster: Option<Cluster>,
     /// Null if there is no CephCluster.
     pub vitals: Option<Vitals>,
+    /// Null if Ceph has no pool for users, or was not queried and nothing else shows an impact.
+    pub impact: Option<impact::Impact>,
     /// Null if the cluster is live, or was recorded by `kubectl rookdoctor capture`.
     pub recording: Option<Recording>,
     /// Notes on the bundle: that part of it is missing, or that others were not read.
@@ -144,6 +147,8 @@ pub struct Report {
     /// Present while it is unsafe to take down another node. The verdict is then at least `warning`, even without a root cause.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) degraded: Option<degraded::Degraded>,
+    /// The install, upgrade, drain or other work that is under way, with its progress.
+    pub in_progress: Option<String>,
     /// Ids of the findings about requests that still wait, such as a Pending PVC. The verdict is then at least `warning`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waiting: Vec<String>,

@@ -26,7 +26,8 @@ use crate::report::concerns::Concerns;
 use crate::shell::quoted;
 use crate::why::{Answer, KINDS, Kind, Subject};
 use crate::{say, subject};
-pub use loss::{Effect, Hit, Loss};
+pub use loss::{Hit, Loss};
+pub use rookdoctor_engine::impact::placement::Effect;
 pub(crate) use sight::Asking;
 
 /// Longest name of anything; what a pod or a volume calls by name may be any text.

@@ -27,8 +27,8 @@ pub(crate) fn rule(rule: Rule, lang: Lang, width: usize) -> String {
 }
 
 /// `why alert/NAME`
-pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, width: usize) -> String {
-    let (mut page, report, lang) = (Page::new(width), observed.report, observed.report.lang);
+pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, mut page: Page) -> String {
+    let (report, lang) = (observed.report, observed.report.lang);
     let [means, fix] = answer.rule.explanation(report.cluster.as_ref().map_or("rook-ceph", |it| &it.namespace));
     headline(&mut page, answer, report);
     signs(&mut page, report);
@@ -64,8 +64,8 @@ pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, width: usize) ->
 }
 
 /// `why alert/all`
-pub(crate) fn all(answers: &[Answer<'_>], observed: &Observed<'_>, width: usize) -> String {
-    let (mut page, report) = (Page::new(width), observed.report);
+pub(crate) fn all(answers: &[Answer<'_>], observed: &Observed<'_>, mut page: Page) -> String {
+    let report = observed.report;
     answers.iter().for_each(|it| headline(&mut page, it, report));
     match unread(observed) {
         Some(why) => page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &sentence(why.told(report.lang))),
@@ -81,6 +81,9 @@ pub(crate) fn all(answers: &[Answer<'_>], observed: &Observed<'_>, width: usize)
     }
     signs(&mut page, report);
     trends(&mut page, observed);
+    if let Some(root) = answers.iter().find_map(|it| it.causes.first()) {
+        ending::next(&mut page, report, root);
+    }
     page.finish()
 }
 
@@ -122,6 +125,8 @@ fn state(answer: &Answer<'_>, observed: &Observed<'_>) -> Text {
         State::NotLoaded => say!("Prometheus has not loaded this rule: set monitoring.createPrometheusRules"),
         State::Unknown => unread(observed).unwrap_or(say!("Prometheus: not firing, but it lists no rules")),
     };
+    let since = answer.series.iter().filter_map(|it| it.starts_at).min();
+    let state = since.map_or(state, |it| say!("Alertmanager: firing since {}", crate::report::words::minute(it)));
     // The `name` of a health check's metric is its code.
     let is_subject = |it: &String| {
         !it.is_empty() && !matches!(answer.rule.signal, Signal::Codes(codes) if codes.contains(&it.as_str()))

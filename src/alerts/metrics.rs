@@ -69,6 +69,9 @@ pub(crate) struct Metrics {
 pub(crate) struct Sample {
     labels: BTreeMap<String, String>,
     pub value: f64,
+    /// Only Alertmanager says it.
+    #[serde(default, rename = "startsAt", skip_serializing_if = "Option::is_none")]
+    pub starts_at: Option<jiff::Timestamp>,
     #[serde(skip)]
     pub may_be_foreign: bool,
 }
@@ -90,11 +93,11 @@ impl Sample {
             .join(" ")
     }
 
-    fn parse(series: &Value) -> Option<Self> {
+    pub(super) fn parse(series: &Value) -> Option<Self> {
         let kept = SUBJECT.into_iter().chain(["alertname", "alertstate", "cluster", "namespace", "pod", "instance"]);
         let labels = kept.filter_map(|name| Some((name.to_owned(), clean(series["metric"][name].as_str()?, 253))));
         let value = series["value"][1].as_str()?.parse().ok().filter(|it: &f64| it.is_finite())?;
-        Some(Self { labels: labels.collect(), value, may_be_foreign: false })
+        Some(Self { labels: labels.collect(), value, starts_at: None, may_be_foreign: false })
     }
 }
 
@@ -113,6 +116,19 @@ impl Metrics {
         let best = answers.into_iter().max_by_key(|it| it.as_ref().ok().map(|it| (it.scrapes_ceph, it.alerts.len())));
         best.ok_or_else(|| say!("none was found in the cluster; pass its URL with --prometheus"))?
             .map_err(|it| it.text())
+    }
+
+    pub(super) fn of_alerts(alerts: Vec<Sample>, rules: BTreeSet<String>) -> Self {
+        Self {
+            scrapes_ceph: true,
+            alerts,
+            rules: Some(rules),
+            failing_rules: BTreeSet::new(),
+            is_partial: false,
+            exporters: Vec::new(),
+            is_ambiguous: false,
+            trends: BTreeMap::new(),
+        }
     }
 
     pub fn recorded(bundle: &Bundle) -> Result<Self, Text> {

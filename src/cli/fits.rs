@@ -99,6 +99,9 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
             || (guards && *flag == "--no-exec")
             || compared(flag)
     };
+    if matches!(cli.command, Some(Command::Postmortem { .. })) && source.bundle.is_some() {
+        return Some("postmortem takes bundles as CAPTURE, not by --bundle".into());
+    }
     if compares && source.bundle.is_some() {
         return Some("diff takes bundles as OLD and NEW, not by --bundle".into());
     }
@@ -146,8 +149,12 @@ fn repeated_or_several(cli: &Cli, recorded: Option<&str>) -> Option<String> {
 pub(crate) fn formats(command: Option<&str>) -> &'static [Format] {
     match command {
         None | Some("diagnose") => Format::value_variants(),
-        Some("checks") => &[Format::Human, Format::Json, Format::Yaml, Format::Markdown],
-        Some("preflight") => &[Format::Human, Format::Json, Format::Yaml, Format::Junit, Format::Sarif],
+        Some("checks" | "why" | "diff" | "postmortem") => {
+            &[Format::Human, Format::Json, Format::Yaml, Format::Markdown]
+        }
+        Some("preflight") => {
+            &[Format::Human, Format::Json, Format::Yaml, Format::Markdown, Format::Junit, Format::Sarif]
+        }
         // A script and a page are what they are.
         Some("completion" | "complete" | "man" | "mcp") => &[Format::Human],
         Some(_) => &[Format::Human, Format::Json, Format::Yaml],

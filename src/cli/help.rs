@@ -14,7 +14,7 @@ const OFTEN_USED: &[&str] =
 const GROUPS: &[(Words, &[&str])] = &[
     (|| say!("Troubleshooting Commands"), &["diagnose", "why", "trace", "top", "probe", "explain"]),
     (|| say!("Maintenance Commands"), &["fix", "preflight", "watch"]),
-    (|| say!("Bundle Commands"), &["capture", "diff", "serve", "examples"]),
+    (|| say!("Bundle Commands"), &["capture", "diff", "postmortem", "serve", "examples"]),
     (|| say!("Automation Commands"), &["guard", "publish", "manifests", "rbac", "suppress", "mcp"]),
     (|| say!("Other Commands"), &["checks", "schema", "completion", "version"]),
 ];
@@ -44,6 +44,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("guard", &["guard --allow OVN007,NET002 --dry-run", "guard --allow OVN007 --hours 22:00-06:00"]),
     ("capture", &["capture", "capture --anonymize -f case.tar.gz"]),
     ("diff", &["diff monday.tar.gz", "diff monday.tar.gz tuesday.tar.gz"]),
+    ("postmortem", &["postmortem paged.tar.gz healed.tar.gz -o markdown"]),
     ("serve", &["serve must-gather.tar.gz -f case.kubeconfig"]),
     ("publish", &["publish", "publish --metrics-file /var/lib/node-exporter/rookdoctor.prom"]),
     (

@@ -9,6 +9,7 @@ use clap::{Args, ValueEnum, ValueHint};
 use super::time::{NO_LIMIT, duration};
 use crate::facts::live::Options;
 use crate::lang::Lang;
+use crate::page::Page;
 use crate::report::FailOn;
 use crate::report::human::Look;
 use crate::screen::{Color, Screen};
@@ -314,6 +315,11 @@ pub enum Format {
 impl Output {
     pub(crate) fn look(&self, screen: &Screen) -> Look {
         Look { width: screen.width, verbose: self.verbose, quiet: self.quiet }
+    }
+
+    /// An empty page for a screen, or for a ticket.
+    pub(crate) fn page(&self, screen: &Screen) -> Page {
+        if self.output == Format::Markdown { Page::markdown() } else { Page::new(screen.width) }
     }
 
     /// What the output is told in: programs get English.

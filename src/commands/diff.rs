@@ -36,7 +36,7 @@ pub(super) fn run(cli: &Cli, flags: &Diff, screen: &Screen) -> Result<Exit, Fail
     let (old, new) =
         with_progress(screen, async |progress| or_interrupt(both_sides(cli, flags, &question, &progress)).await)?;
     let document = compare(old, new, cli.choice.fail_on.unwrap_or(FailOn::Warning));
-    let human = |document: &Document| render(document, screen.width, cli.output.verbose);
+    let human = |document: &Document| render(cli.output.page(screen), document, cli.output.verbose);
     super::print(screen, cli.output.output, &document, human)?;
     Ok(document.exit())
 }

@@ -67,7 +67,7 @@ fn text(cli: &Cli, screen: &Screen, answer: &Answer, fail_on: FailOn) -> anyhow:
         Format::Junit => junit(answer, fail_on),
         // The command line lets no other through.
         Format::Human | Format::Markdown | Format::Html | Format::Prometheus => {
-            Ok(page(answer, cli.output.language(screen), look))
+            Ok(page(cli.output.page(screen), answer, cli.output.language(screen), look))
         }
     }
 }

@@ -92,7 +92,12 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
     if seen.is_empty() {
         // No CephCluster was seen: the report says why.
         let document = Document::new(typed, Exit::Unknown, None);
-        let page = |_: &Document<'_>| reports.iter().map(|report| why(report, &wanted.unseen(), look)).collect();
+        let page = |_: &Document<'_>| {
+            reports
+                .iter()
+                .map(|report| why(crate::page::Page::new(look.width), report, &wanted.unseen(), look))
+                .collect()
+        };
         super::print(screen, cli.output.output, &document, page)?;
         return Ok(Exit::Unknown);
     }

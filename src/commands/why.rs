@@ -94,8 +94,13 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
         items: looks.iter().map(|(subject, report)| item(report, subject)).collect(),
     };
     let look = cli.output.look(screen);
-    let page =
-        |_: &Document| looks.iter().map(|(subject, report)| why(report, subject, look)).collect::<Vec<_>>().join("\n");
+    let page = |_: &Document| {
+        looks
+            .iter()
+            .map(|(subject, report)| why(cli.output.page(screen), report, subject, look))
+            .collect::<Vec<_>>()
+            .join("\n")
+    };
     super::print(screen, cli.output.output, &document, page)?;
     Ok(exit)
 }

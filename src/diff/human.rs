@@ -15,8 +15,7 @@ const CHANGES: usize = 12;
 const SHORT: usize = 24;
 
 /// The whole screen.
-pub fn render(document: &Document, width: usize, verbose: bool) -> String {
-    let mut page = Page::new(width);
+pub fn render(mut page: Page, document: &Document, verbose: bool) -> String {
     for (at, difference) in document.items.iter().enumerate() {
         if at > 0 {
             page.blank();

@@ -38,6 +38,10 @@ struct Brief<'r> {
     seen_at: Option<Timestamp>,
     verdict: Verdict,
     answer: String,
+    /// Whether I/O goes on.
+    impact: Option<&'r str>,
+    /// The replicas of the worst data, and what may fail next.
+    margin: Option<&'r str>,
     ceph: Option<&'r Vitals>,
     #[serde(skip_serializing_if = "Option::is_none")]
     degraded: Option<&'r Degraded>,
@@ -190,6 +194,8 @@ fn brief(report: &Report) -> Brief<'_> {
         seen_at: Some(report.observed_at).filter(|at| *at != Timestamp::UNIX_EPOCH),
         verdict: report.verdict,
         answer: headline::headline(report),
+        impact: report.impact.as_ref().map(|it| it.summary.as_str()),
+        margin: report.impact.as_ref().map(|it| it.margin_summary.as_str()),
         ceph: report.vitals.as_ref(),
         degraded: report.degraded_without_finding(),
         more_root_causes: roots.len().saturating_sub(CAUSES),

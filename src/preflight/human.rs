@@ -10,8 +10,7 @@ use crate::report::human::format::severity;
 use crate::say;
 
 /// The whole screen.
-pub fn page(answer: &Answer, lang: Lang, look: Look) -> String {
-    let mut page = Page::new(look.width);
+pub fn page(mut page: Page, answer: &Answer, lang: Lang, look: Look) -> String {
     let (ink, mark) = match answer.may() {
         May::Yes => (Ink::Good, "✔"),
         May::No => (Ink::Critical, "✖"),

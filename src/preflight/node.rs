@@ -28,6 +28,7 @@ use crate::diagnosis::{Also, Diagnosis, Placed, Scope, ask, diagnose};
 use crate::facts::overlay::Kept;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Source, Why};
+use crate::impact::services::serving;
 use crate::lang::{Lang, listed};
 use crate::lookup;
 use crate::objects::kube::{DisruptionBudget, Pod};
@@ -280,7 +281,11 @@ fn there(facts: &Facts<'_>, nodes: &[String]) -> Result<There, Gap> {
     let mut alone = Vec::new();
     for (check, rows, prefix) in services {
         match asking.ask(rows) {
-            Ok(rows) => alone.extend(only_here(rows, prefix, nodes).into_iter().map(|name| (check, name))),
+            Ok(rows) => {
+                let is_here = |on: &BTreeSet<&str>| on.iter().all(|node| nodes.iter().any(|it| it == node));
+                let here = serving(facts, rows, prefix).into_iter().filter(|(_, on)| is_here(on));
+                alone.extend(here.map(|(name, _)| (check, name.to_owned())));
+            }
             Err(why) => gaps.push(say!("which gateways run there: {}", why)),
         }
     }
@@ -300,15 +305,6 @@ fn there(facts: &Facts<'_>, nodes: &[String]) -> Result<There, Gap> {
     });
     asking.end()?;
     Ok(There { osds, refusal, budgets, alone, machines, ovn, blind: gaps })
-}
-
-/// `myfs`, where all daemons of it that are healthy run on these nodes.
-fn only_here(rows: &[PodRow], prefix: &str, nodes: &[String]) -> BTreeSet<String> {
-    let healthy = || rows.iter().filter(|row| row.is_well() && !row.is_done());
-    let service = |row: &PodRow| Some(row.daemon_id(prefix)?.rsplit_once('-')?.0.to_owned());
-    let elsewhere: BTreeSet<String> = healthy().filter(|row| !nodes.contains(&row.node)).filter_map(service).collect();
-    let here = healthy().filter(|row| nodes.contains(&row.node)).filter_map(service);
-    here.filter(|name| !elsewhere.contains(name)).collect()
 }
 
 impl There {

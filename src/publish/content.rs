@@ -172,6 +172,7 @@ mod tests {
         let outcome = |status| Outcome { check, status, reason: None, blind: Vec::new(), touched: BTreeSet::new() };
         let diagnosis = Diagnosis {
             left_out: Vec::new(),
+            impact: None,
             cluster: Some(Cluster {
                 ns: "a".into(),
                 name: "b".into(),

@@ -84,6 +84,25 @@ impl Degraded {
         say!("{}", clauses(self.states.iter().map(|it| &it.summary)))
     }
 
+    /// For a screen without a root cause.
+    pub fn headline(&self) -> Text {
+        match &self.in_progress {
+            Some(work) => say!("in progress: {}", work),
+            None => say!("not safe to take down a node: {}", self.summary()),
+        }
+    }
+
+    /// What [`Self::headline`] leaves to be said.
+    pub fn details(&self, report: &Report) -> Vec<Text> {
+        let [work, waits_for] = self.progress(report);
+        let state = match (&self.in_progress, self.since.map(|at| when(at, report))) {
+            (None, _) => work,
+            (Some(_), Some(since)) => say!("since {}: {}; not safe to take down a node", since, self.summary()),
+            (Some(_), None) => say!("{}; not safe to take down a node", self.summary()),
+        };
+        vec![state, waits_for]
+    }
+
     /// One line for the work in progress, and one for what ends it.
     pub fn progress(&self, report: &Report) -> [Text; 2] {
         let work = match (&self.in_progress, self.since.map(|at| when(at, report))) {

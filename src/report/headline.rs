@@ -5,7 +5,7 @@ use super::words::{ago, blindness, full_name, left, nothing_seen};
 use super::{Finding, Report, Verdict};
 use crate::check::Activity;
 use crate::checks::ALL;
-use crate::lang::{Text, listed};
+use crate::lang::{Text, clauses, listed};
 use crate::vitals::{Vitals, Witness};
 use crate::{plural, say};
 
@@ -13,7 +13,7 @@ use crate::{plural, say};
 const CODES: usize = 4;
 
 /// The same as [`headline`], without its details.
-pub(super) fn short(report: &Report) -> String {
+pub(crate) fn short(report: &Report) -> String {
     first_root(report).map_or_else(|| headline(report), |root| Title::of(report, root).sentence)
 }
 
@@ -23,12 +23,15 @@ pub(crate) fn headline(report: &Report) -> String {
         return root.summary.clone();
     }
     if let Some(degraded) = report.only_degraded() {
-        return say!("not safe to take down a node: {}", degraded.summary()).told(report.lang);
+        return degraded.headline().told(report.lang);
     }
     let text = match (report.verdict, &report.cluster) {
         (Verdict::Healthy, Some(_)) if is_partial(report) => say!("no problems were found, but {}", asked(report)),
-        (_, Some(cluster)) if report.only_waits() => {
+        (_, Some(cluster)) if report.only_waits() && report.in_progress.is_none() => {
             say!("no fault was found in {}, but a request still waits", full_name(cluster))
+        }
+        (_, Some(_)) if report.in_progress.is_some() && left(report).is_none() => {
+            say!("in progress: {}", report.in_progress.clone().unwrap_or_default())
         }
         (Verdict::Healthy, Some(cluster)) if awaited(report).next().is_some() => {
             say!("no fault was found in {}, but not everything is ready yet", full_name(cluster))
@@ -53,8 +56,11 @@ pub(crate) fn headline(report: &Report) -> String {
 /// The lines about a degraded state that the headline and the findings leave to be shown.
 pub(super) fn degraded(report: &Report) -> Vec<String> {
     let lines = match (report.only_degraded(), report.degraded_without_finding()) {
-        (Some(degraded), _) => degraded.progress(report).to_vec(),
-        (None, Some(degraded)) if degraded.in_progress.is_some() => vec![degraded.line(report)],
+        (Some(degraded), _) => degraded.details(report),
+        (None, Some(degraded)) if degraded.in_progress.is_some() => {
+            let [work, _] = degraded.progress(report);
+            vec![say!("{}", clauses([work, degraded.summary()]))]
+        }
         // A root cause may explain it, and the vitals show it.
         (None, _) => Vec::new(),
     };
@@ -112,13 +118,16 @@ fn signs(vitals: &Vitals, report: &Report) -> [Option<Text>; 6] {
         (Some(Witness::Operator), None) => say!("{}, as last seen by Rook", health),
         (Some(Witness::Ceph), _) => say!("{}", health),
     };
+    // The margin says more.
+    let impact = report.impact.as_ref();
+    let (has_space, has_replicas) = (impact.is_some_and(|it| it.fullest_osd.is_some()), impact.is_some());
     [
         vitals.silent.then(|| say!("Ceph is not responding")),
         (vitals.from.is_some() || !vitals.silent).then_some(health),
         vitals.mons.map(|mons| say!("mon {}/{}", mons.count, mons.of)),
         vitals.osds.map(|osds| say!("osd {}/{} up", osds.count, osds.of)),
-        vitals.used_percent.map(|used| say!("{}% used", used)),
-        vitals.unclean_pgs_percent.map(|unclean| match unclean {
+        vitals.used_percent.filter(|_| !has_space).map(|used| say!("{}% used", used)),
+        vitals.unclean_pgs_percent.filter(|_| !has_replicas).map(|unclean| match unclean {
             0 => say!("PGs clean"),
             _ => say!("PGs {}% unclean", unclean),
         }),

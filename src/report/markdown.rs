@@ -8,6 +8,7 @@ use super::timeline::{Line, chosen, folded, label};
 use super::{CheckStatus, Document, Evidence, Finding, Report, Suppressions, Unread, Unused, headline, words};
 use crate::check::{Area, FixKind, Severity};
 use crate::lang::{Lang, Text, phrase};
+use crate::page::markdown::{code, fenced, plain};
 use crate::report::consequences::{self, Consequence};
 use crate::report::next;
 use crate::{pages, say};
@@ -51,6 +52,9 @@ fn verdict(text: &mut String, report: &Report) {
     let vitals: String = headline::vitals(report).iter().map(|sign| format!(" · {}", plain(sign))).collect();
     line!(text, "# {}\n", plain(&headline::short(report)));
     line!(text, "{context}{}{vitals}\n", say!("{}: {}", name, report.verdict.text()).told(lang));
+    for (label, parts) in report.impact_lines() {
+        line!(text, "**{label}:** {}\n", plain(&parts.join(" · ")));
+    }
     let version = |name: &str, version: Option<&String>| version.map(|version| format!("{name} {}", plain(version)));
     let parts = [
         version("Rook", cluster.and_then(|it| it.rook_version.as_ref())),
@@ -271,52 +275,4 @@ fn unknowns(text: &mut String, report: &Report) {
 fn header<const N: usize>(text: &mut String, columns: [Text; N], lang: Lang) {
     let columns = columns.map(|column| column.told(lang));
     line!(text, "| {} |\n|{}", columns.join(" | "), "---|".repeat(N));
-}
-
-/// Text of the cluster as text: nothing in it becomes a link, a picture, a mention, a table or a tag.
-fn plain(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => safe.push_str("&amp;"),
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            // A word joiner keeps `@name` and `#1` from becoming a mention or a link to an issue.
-            '@' | '#' => safe.extend([c, '\u{2060}']),
-            '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '!' | '~' | '$' => safe.extend(['\\', c]),
-            c => safe.push(c),
-        }
-    }
-    safe
-}
-
-/// Text of the cluster as code on one line, in a table, too.
-fn code(text: &str) -> String {
-    let fence = "`".repeat(longest_run(text) + 1);
-    let pad = if text.starts_with('`') || text.ends_with('`') { " " } else { "" };
-    format!("{fence}{pad}{text}{pad}{fence}")
-}
-
-fn fenced(text: &mut String, language: &str, body: &str) {
-    let fence = "`".repeat(longest_run(body).max(2) + 1);
-    line!(text, "\n{fence}{language}\n{body}\n{fence}");
-}
-
-fn longest_run(text: &str) -> usize {
-    text.split(|c| c != '`').map(str::len).max().unwrap_or_default()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn hostile_text_stays_text() {
-        assert_eq!(plain("![x](http://a) <b>|@all #1"), "\\!\\[x\\](http://a) &lt;b&gt;\\|@\u{2060}all #\u{2060}1");
-        assert_eq!(code("a`b"), "``a`b``");
-        assert_eq!(code("`"), "`` ` ``");
-        let mut text = String::new();
-        fenced(&mut text, "sh", "echo ```");
-        assert!(text.starts_with("\n````sh\n") && text.ends_with("\n````\n"));
-    }
 }

@@ -1,10 +1,11 @@
 //! The one step to take next: the cure, a step on a host, or a test that decides.
 
 use super::headline::is_pasted;
-use super::{Finding, Report, SourceKind, Step};
+use super::{Declaration, Finding, Location, Report, SourceKind, Step};
 use crate::check::{Check, Confidence};
 use crate::checks::ALL;
 use crate::lang::Text;
+use crate::say;
 use crate::shell::{Effect, Purpose, quoted};
 use crate::state::State;
 
@@ -35,6 +36,29 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
         _ => test(report, finding).or_else(elsewhere),
     };
     command.map(|it| report.aim.aimed(&it))
+}
+
+/// In place of [`command`], where `fix` could only show the steps: the first of them if it is safe alone, or else how to list them.
+pub(super) fn by_hand(report: &Report, finding: &Finding) -> Option<String> {
+    let listing = command(report, finding).filter(|it| !finding.remedy.can_apply && *it == fix(report, finding))?;
+    let steps = &finding.remedy.steps;
+    let changes = steps.iter().filter(|it| it.declaration.effect != Effect::Reads).count();
+    let is_whole = |(step, line): &(&Step, &String)| {
+        let Declaration { effect, precondition, runs_on, .. } = &step.declaration;
+        let is_open = step.command.contains(['<', '\n']) || step.command.contains(" edit ") || line.len() > TEST_LENGTH;
+        precondition.is_none()
+            && !is_open
+            && *runs_on != Location::ExternalCeph
+            && changes == 1
+            && *effect != Effect::Reads
+    };
+    Some(match steps.iter().zip(&finding.remedy.commands).next().filter(is_whole) {
+        Some((Step { command, declaration: Declaration { host: Some(host), .. } }, _)) => {
+            say!("on {}: {}", host, command).told(report.lang)
+        }
+        Some((_, line)) if !line.starts_with('#') => line.clone(),
+        _ => listing,
+    })
 }
 
 /// The reason why `fix` would refuse now.

@@ -9,6 +9,7 @@ use super::maintenance::explained;
 use super::words::count;
 use super::{CheckStatus, Document, Finding, Report};
 use crate::check::Severity;
+use crate::impact::Io;
 use crate::vitals::Vitals;
 
 /// Labels that identify the cluster in every metric.
@@ -64,6 +65,14 @@ pub fn prometheus(document: &Document) -> anyhow::Result<String> {
             "The share that was inspected, of each kind that was only sampled.",
             &["what"],
         )?,
+        io: gauge(
+            "io",
+            "I/O of each pool, filesystem and object store: 0 continues, 1 stalls, 2 writes blocked, 3 blocked; absent if unknown.",
+            &["kind", "name"],
+        )?,
+        can_lose: gauge("can_lose", "How many failure domains, or mons, may fail before I/O stops.", &["domain"])?,
+        replicas: gauge("worst_replicas", "Replicas or shards of the data that is nearest to min_size.", &[])?,
+        fullest: gauge("fullest_osd_percent", "Used space of the fullest OSD, in percent.", &[])?,
         signs: SIGNS.iter().map(|(name, help, _)| gauge(name, help, &[])).collect::<Result<_, _>>()?,
     };
     for report in document.reports() {
@@ -109,6 +118,10 @@ struct Metrics {
     consequences: GaugeVec,
     unseen: GaugeVec,
     sampled: GaugeVec,
+    io: GaugeVec,
+    can_lose: GaugeVec,
+    replicas: GaugeVec,
+    fullest: GaugeVec,
     signs: Vec<GaugeVec>,
 }
 
@@ -150,6 +163,19 @@ impl Metrics {
             if let Some(value) = report.vitals.as_ref().and_then(sign) {
                 set(gauge, &[], value);
             }
+        }
+        if let Some(impact) = &report.impact {
+            for service in &impact.services {
+                let level =
+                    [Io::Continues, Io::Stalls, Io::WritesBlocked, Io::Blocked].iter().position(|it| *it == service.io);
+                level.into_iter().for_each(|it| set(&self.io, &[service.kind.word(), &service.name], it as f64));
+            }
+            if let Some(margin) = &impact.margin {
+                set(&self.can_lose, &[&margin.failure_domain], margin.can_lose as f64);
+                set(&self.can_lose, &["mon"], margin.mons_can_lose as f64);
+            }
+            impact.replicas.iter().for_each(|it| set(&self.replicas, &[], it.count as f64));
+            impact.fullest_osd.iter().for_each(|it| set(&self.fullest, &[], it.used_percent));
         }
         let one = |gauge: &GaugeVec, root: &Finding| {
             set(gauge, &[&root.code, &root.name, root.severity.word(), &root.id], 1.0);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::State;
 use super::chain::{BROKEN, WEAK};
-use super::sight::{Known, Sight};
+use super::sight::Sight;
 use crate::check::Text;
 use crate::checks::ceph::pools_of;
 use crate::objects::ceph::{Health, Pg, PgState, Pool, Status};
@@ -85,12 +85,6 @@ fn told(sight: &Sight<'_>, status: &Status, health: &Health, pools: &[&Pool]) ->
     } else {
         (State::Unknown, say!("{} in the cluster are not clean; Ceph does not report which", count))
     }
-}
-
-/// Whether Ceph reports that every placement group in the cluster has all its replicas.
-pub(super) fn are_all_clean(status: &Known<&Status>) -> bool {
-    let all = status.as_ref().map(|status| status.pgmap.pgs_by_state.as_slice()).unwrap_or_default();
-    !all.is_empty() && all.iter().all(|state| judged(&state.state_name) == State::Well)
 }
 
 #[cfg(test)]

@@ -6,16 +6,15 @@ use serde::Serialize;
 
 use super::chain::{BROKEN, is_under_way};
 use super::find::Goes;
-use super::groups::are_all_clean;
 use super::sight::{Asking, Known, Sight};
 use super::{NAME, State, data};
 use crate::check::{Severity, Text};
-use crate::checks::ceph::pool_unplaceable::room;
 use crate::clean::{SENTENCE, clean};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
-use crate::cluster::osd::osds::is_crush_host;
 use crate::facts::{Facts, Select};
-use crate::objects::ceph::{FsDump, Health, OsdTree, Pool};
+use crate::impact::placement::{Effect, Placement};
+use crate::impact::quorum::Quorum;
+use crate::objects::ceph::{FsDump, Health, Pool};
 use crate::objects::kube::{PersistentVolume, Pod};
 
 /// The impact of losing it.
@@ -53,18 +52,6 @@ pub struct Hit {
     pub effect: Effect,
     pub pools: Vec<String>,
     pub pods: Vec<String>,
-}
-
-/// The effect of the loss, ordered by severity.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Effect {
-    /// A copy, and works on.
-    Redundancy,
-    /// Fewer than min_size replicas are left, so reads and writes stop.
-    Stops,
-    /// The last copy.
-    LastCopy,
 }
 
 impl Loss {
@@ -109,13 +96,18 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
     let on_files = volumes.iter().any(|volume| volume.spec.csi.volume_attributes.contains_key("fsName"));
     let filesystems = on_files.then(|| asking.ask(facts.fs_dump()));
     let ends_quorum = match goes {
-        Goes::Nodes(nodes) => ends_quorum(facts, sight, nodes, asking).map_err(&mut see).unwrap_or_default(),
-        Goes::Osd(_) | Goes::Pool(_) => false,
+        Goes::Nodes(nodes) if !sight.cluster.external => {
+            asking.ask(Quorum::read(facts)).map_err(&mut see).is_ok_and(|it| it.ends_without_nodes(nodes))
+        }
+        _ => false,
     };
     let nodes = if let Goes::Nodes(nodes) = goes { nodes.clone() } else { Vec::new() };
     let health = sight.health.clone().or_else(|_| sight.status.clone().map(|it| &it.health));
     let hanging = if nodes.is_empty() { Vec::new() } else { health.map(hanging).map_err(&mut see).unwrap_or_default() };
-    let mut effects = Effects { sight, goes, known: BTreeMap::new(), is_certain: true };
+    let placement = asking.ask(Placement::read(facts, true));
+    let gone = placement.as_ref().map(|it| osds(goes, it)).unwrap_or_default();
+    let mut effects =
+        Effects { sight, goes, placement: &placement, gone: &gone, known: BTreeMap::new(), is_certain: true };
     let mut hits = Vec::new();
     for volume in &volumes {
         let (pools, effect) = match effects.of(volume, filesystems.as_ref()) {
@@ -166,8 +158,7 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
         Goes::Pool(pool) => format!("pool/{pool}"),
     };
     let is_down = sight.tree.as_ref().is_ok_and(|tree| {
-        let mut gone = tree.osds().filter(|osd| goes.takes(tree, osd.id)).peekable();
-        gone.peek().is_some() && gone.all(|osd| osd.is_down())
+        !gone.is_empty() && tree.osds().filter(|osd| gone.contains(&osd.id)).all(|osd| osd.is_down())
     });
     Loss {
         what,
@@ -184,27 +175,12 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
     }
 }
 
-/// Whether the monitors that are left without those of these nodes are too few.
-fn ends_quorum(facts: &Facts<'_>, sight: &Sight<'_>, nodes: &[String], asking: &mut Asking) -> Known<bool> {
-    if sight.cluster.external {
-        return Ok(false);
-    }
-    let rows = asking.ask(facts.mon_pods())?;
-    let status = sight.status.clone()?;
-    let there = rows.iter().filter(|row| nodes.contains(&row.node)).filter_map(|row| row.daemon_id("rook-ceph-mon-"));
-    let there: Vec<&str> = there.collect();
-    let left = status.quorum_names.iter().filter(|name| !there.contains(&name.as_str())).count();
-    Ok(left < status.quorum_names.len() && left * 2 <= status.monmap.num_mons)
-}
-
-impl Goes {
-    /// Whether this OSD goes with it.
-    fn takes(&self, tree: &OsdTree, osd: i64) -> bool {
-        match self {
-            Self::Osd(id) => *id == osd,
-            Self::Nodes(nodes) => tree.host_of(osd).is_some_and(|host| nodes.iter().any(|it| is_crush_host(it, host))),
-            Self::Pool(_) => false,
-        }
+/// The OSDs that go with it.
+fn osds(goes: &Goes, placement: &Placement<'_>) -> BTreeSet<i64> {
+    match goes {
+        Goes::Osd(id) => [*id].into(),
+        Goes::Nodes(nodes) => placement.osds_on(nodes),
+        Goes::Pool(_) => BTreeSet::new(),
     }
 }
 
@@ -212,6 +188,8 @@ impl Goes {
 struct Effects<'a, 's> {
     sight: &'a Sight<'s>,
     goes: &'a Goes,
+    placement: &'a Known<Placement<'s>>,
+    gone: &'a BTreeSet<i64>,
     known: BTreeMap<i64, Known<Option<Effect>>>,
     is_certain: bool,
 }
@@ -243,55 +221,13 @@ impl<'s> Effects<'_, 's> {
     }
 
     fn of_pool(&mut self, pool: &Pool) -> Known<Option<Effect>> {
-        let tree = match self.goes {
-            Goes::Pool(name) => return Ok((*name == pool.pool_name).then_some(Effect::LastCopy)),
-            Goes::Osd(_) | Goes::Nodes(_) => self.sight.tree.clone()?,
-        };
-        let gone: BTreeSet<i64> = tree.osds().map(|osd| osd.id).filter(|osd| self.goes.takes(tree, *osd)).collect();
-        let Ok(groups) = &self.sight.groups else {
-            let effect = self.by_rule(pool, tree, &gone)?;
-            self.is_certain &= effect.is_none_or(|effect| effect == Effect::Redundancy);
-            return Ok(effect);
-        };
-        let all: BTreeSet<i64> = tree.osds().map(|osd| osd.id).collect();
-        let of_group = |acting: &Vec<i64>| {
-            let held: Vec<&i64> = acting.iter().filter(|id| all.contains(id)).collect();
-            let left = held.iter().filter(|id| !gone.contains(id)).count();
-            (left < held.len()).then(|| effect(left, pool))
-        };
-        Ok(groups
-            .iter()
-            .filter(|group| group.pool() == Some(pool.pool))
-            .filter_map(|group| of_group(&group.acting))
-            .max())
-    }
-
-    /// Worst case: each failure domain of the rule that is lost costs one replica, as does each with an OSD already down.
-    fn by_rule(&self, pool: &Pool, tree: &OsdTree, gone: &BTreeSet<i64>) -> Known<Option<Effect>> {
-        let rules = self.sight.rules.clone()?;
-        let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule);
-        let room = rule.and_then(|rule| Some((rule, room(rule, tree, pool.size)?)));
-        let Some((rule, room)) = room else {
-            return Err(self.sight.groups.as_ref().err().cloned().unwrap_or_else(|| crate::say!("unknown")));
-        };
-        if !room.osds.iter().any(|osd| gone.contains(osd)) {
-            return Ok(None);
+        if let Goes::Pool(name) = self.goes {
+            return Ok((*name == pool.pool_name).then_some(Effect::LastCopy));
         }
-        let apart =
-            rule.steps.iter().rfind(|step| step.op.starts_with("choose")).map_or("osd", |step| step.kind.as_str());
-        let is_settled = are_all_clean(&self.sight.status);
-        let is_down = |id: i64| !is_settled && tree.osds().any(|osd| osd.id == id && osd.is_down());
-        let lost = room.osds.iter().filter(|osd| gone.contains(osd) || is_down(**osd));
-        let lost: BTreeSet<String> =
-            lost.map(|osd| tree.bucket_of(*osd, apart).map_or_else(|| osd.to_string(), str::to_owned)).collect();
-        Ok(Some(effect(pool.size.saturating_sub(lost.len()), pool)))
-    }
-}
-
-fn effect(left: usize, pool: &Pool) -> Effect {
-    match left {
-        0 => Effect::LastCopy,
-        left if left < pool.min_size => Effect::Stops,
-        _ => Effect::Redundancy,
+        let placement = self.placement.as_ref().map_err(Text::clone)?;
+        let unread = || self.sight.groups.as_ref().err().cloned().unwrap_or_else(|| crate::say!("unknown"));
+        let effect = placement.effect(pool, self.gone).ok_or_else(unread)?;
+        self.is_certain &= placement.is_exact() || effect <= Some(Effect::Redundancy);
+        Ok(effect)
     }
 }

@@ -13,7 +13,7 @@ use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::csi_plugins::is_plugin;
 use crate::cluster::osd::by_osd;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, View, both, kinds};
+use crate::facts::{Facts, Gap, Select, View, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Meta, condition};
@@ -46,22 +46,20 @@ pub fn trip(facts: &Facts<'_>) -> Result<Trip, Gap> {
         Err(gap @ Gap::Wanted(_)) => return Err(gap),
         object => object.ok(),
     };
-    let is_new = object.is_some_and(|object| is_new(facts, object));
+    // What a drain or a lost node takes from a young cluster is not yet to be deployed.
+    let is_node_away =
+        optional(facts.nodes())?.is_some_and(|all| all.iter().any(|it| it.is_cordoned() || !it.is_ready()));
+    let is_new = object.is_some_and(|object| is_new(facts, object) && !(object.was_ready() && is_node_away));
     let Some(object) = object.filter(|_| is_new) else {
         return Ok(Trip::new(Journey::Deployment, Vec::new()));
     };
     let trip = Trip::new(Journey::Deployment, stages(facts, object)?);
-    Ok(Trip { is_on: trip.is_on || !was_ready(object), since: object.metadata.creation_timestamp, ..trip })
-}
-
-/// Whether the operator has ever been done with it: it keeps these conditions, and no others.
-pub fn was_ready(object: &CephCluster) -> bool {
-    object.status.conditions.iter().any(|condition| ["Ready", "Connected"].contains(&condition.kind.as_str()))
+    Ok(Trip { is_on: trip.is_on || !object.was_ready(), since: object.metadata.creation_timestamp, ..trip })
 }
 
 fn is_new(facts: &Facts<'_>, object: &CephCluster) -> bool {
     let is_young = object.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < NEW);
-    !was_ready(object) || is_young
+    !object.was_ready() || is_young
 }
 
 type Part = (&'static Kind, Result<Option<Stage>, Gap>);

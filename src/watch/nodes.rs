@@ -35,6 +35,12 @@ pub fn trip(facts: &Facts<'_>, is_rolling: bool) -> Result<Trip, Gap> {
     };
     let mut stages: Vec<Stage> = away.iter().map(stage).collect();
     if !is_rolling {
+        let lacks_daemon = pods.iter().any(|pod| pod.is_pending());
+        let drained = nodes.iter().filter(|node| lacks_daemon && node.is_cordoned() && node.is_ready());
+        stages.extend(drained.map(|node| Stage {
+            object: Some(node.name.clone()),
+            ..Stage::new(&NODE, State::Going, say!("drained, and still cordoned"))
+        }));
         let current: Vec<&PodRow> = pods.iter().copied().filter(|pod| !pod.is_replaced()).collect();
         // The last word of a kubelet that is gone was that all is healthy.
         let runs = |pod: &&PodRow| pod.is_well() && !away.contains(&pod.node.as_str());

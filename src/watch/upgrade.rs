@@ -7,38 +7,20 @@ use jiff::Timestamp;
 use super::deployment::{operator, status};
 use super::stage::{DAEMONS_OF, OPERATOR, Stage, State, told};
 use super::{Journey, Trip};
-use crate::checks::img::rook_versions_mixed::{LABEL, expected};
-use crate::cluster::rook::images::{DAEMONS, tag};
+use crate::cluster::rook::images::DAEMONS;
+use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
 
 pub fn trip(facts: &Facts<'_>) -> Result<Trip, Gap> {
-    let cluster = facts.cluster()?;
-    let read =
-        both(both(facts.ceph_cluster(), facts.daemon_deployments()), both(facts.operators(), facts.mon_deployments()));
-    let ((object, rows), (operators, mons)) = match read {
-        Ok(read) if !cluster.external => read,
+    let (object, upgrade) = match both(facts.ceph_cluster(), Upgrade::read(facts)) {
+        Ok(read) if !facts.cluster()?.external => read,
         Err(gap @ Gap::Wanted(_)) => return Err(gap),
         _ => return Ok(Trip::new(Journey::Upgrade, Vec::new())),
     };
-    let running = operators.iter().find(|operator| operator.metadata.namespace == cluster.operator_ns);
-    let version = expected(running.and_then(Deployment::image_tag), mons, object);
-    let old_rook = match version {
-        Some(version) => {
-            let label = format!("rook_cluster={},{LABEL},{LABEL}!={version}", cluster.ns);
-            match facts.deployments_where(&label) {
-                Err(gap @ Gap::Wanted(_)) => return Err(gap),
-                rows => rows.unwrap_or_default(),
-            }
-        }
-        None => &[],
-    };
-    let old_rook: BTreeSet<&str> = old_rook.iter().map(|row| row.name.as_str()).collect();
-    let stages = all_types(facts, object, rows, &old_rook, version)?;
-    let is_on = rows.iter().any(|row| is_behind(row, object, &old_rook).is_some_and(|behind| behind));
+    let (stages, is_on) = (all_types(facts, &upgrade)?, upgrade.behind() > 0);
     let operator = told(&OPERATOR, operator(facts, Some(object)))?;
     let since = chosen(object).filter(|_| is_on);
     let trip = Trip::new(Journey::Upgrade, operator.into_iter().chain(stages).collect());
@@ -51,33 +33,13 @@ fn chosen(object: &CephCluster) -> Option<Timestamp> {
     object.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).filter(|_| is_news)?.time
 }
 
-/// Whether a Deployment waits for its new image or version; none if it is no daemon of Ceph.
-fn is_behind(row: &DeploymentRow, object: &CephCluster, old_rook: &BTreeSet<&str>) -> Option<bool> {
-    let (_, kind) = DAEMONS.iter().find(|(prefix, _)| row.name.starts_with(prefix))?;
-    let image = row.image_of(kind)?;
-    Some(image != object.spec.ceph_version.image || old_rook.contains(row.name.as_str()))
-}
-
 /// A stage for each type of daemon that there is, in the order in which the operator takes them.
-fn all_types(
-    facts: &Facts<'_>,
-    object: &CephCluster,
-    rows: &[DeploymentRow],
-    old_rook: &BTreeSet<&str>,
-    version: Option<&str>,
-) -> Result<Vec<Stage>, Gap> {
-    let image = &object.spec.ceph_version.image;
-    let ceph = tag(image).unwrap_or(image);
-    let target = match version {
-        Some(rook) if !old_rook.is_empty() => format!("{ceph} and Rook {rook}"),
-        _ => ceph.to_owned(),
-    };
+fn all_types(facts: &Facts<'_>, Upgrade { daemons, target }: &Upgrade<'_>) -> Result<Vec<Stage>, Gap> {
     let mut stages = Vec::new();
     let mut is_next = true;
     for (prefix, kind) in DAEMONS {
-        let all = rows.iter().filter(|row| row.name.starts_with(prefix));
-        let all: Vec<(&DeploymentRow, bool)> =
-            all.filter_map(|row| Some((row, is_behind(row, object, old_rook)?))).collect();
+        let all =
+            Vec::from_iter(daemons.iter().filter(|(_, it, _)| it == kind).map(|&(row, _, is_behind)| (row, is_behind)));
         if all.is_empty() {
             continue;
         }

@@ -20,8 +20,7 @@ use crate::say;
 const OTHERS: usize = 4;
 
 /// The whole screen.
-pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
-    let mut page = Page::new(look.width);
+pub fn why(mut page: Page, report: &Report, subject: &Subject, look: Look) -> String {
     let answer = Answer::new(report, subject);
     let Some(root) = answer.way.first() else {
         nothing(&mut page, report, subject, look);

@@ -122,6 +122,7 @@ fn diagnosis(findings: Vec<Placed>, roots: Vec<usize>, gaps: &[(&str, Unknown)])
         }
     };
     Diagnosis {
+        impact: None,
         left_out: Vec::new(),
         cluster: Some(Cluster {
             ns: "rook-ceph".into(),

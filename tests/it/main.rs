@@ -41,6 +41,7 @@ mod gitops;
 mod guard;
 mod hazards;
 mod hostile;
+mod impact;
 #[cfg(target_os = "linux")]
 mod inspection_scripts;
 mod inspections;
@@ -90,6 +91,7 @@ mod suppress;
 mod tailored;
 mod talos;
 mod targets;
+mod tickets;
 mod ticks;
 mod timeline;
 mod tls;

@@ -1,5 +1,6 @@
 //! Checks the actions of a remedy against the facts, and chooses where Ceph's tools run.
 
+mod buckets;
 mod capacity;
 mod fencing;
 mod install;

@@ -15,10 +15,11 @@ use crate::checks::ext::provider_needs;
 use crate::checks::mon::mon_out_of_quorum;
 use crate::checks::opr::reconcile_stalled;
 use crate::checks::osd::{osd_down, osd_missing, osd_phantom};
+use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::Fact;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::{PgState, Status};
-use crate::status::reconcile;
+use crate::status::{Phase, reconcile};
 use crate::{plural, say};
 
 pub use work::Work;
@@ -130,7 +131,9 @@ impl Degradation {
 
 /// The reads that show a rollout. The other states are in what their checks read.
 pub(crate) fn wants(facts: &Facts<'_>, checks: &[&Check]) -> BTreeSet<Fact> {
-    match reconcile(&facts.fresh()) {
+    let facts = &facts.fresh();
+    let is_rolling = reconcile(facts).map(|it| it.phase == Phase::InProgress);
+    match is_rolling.and_then(|it| it.then(|| Upgrade::read(facts)).transpose()) {
         Err(Gap::Wanted(wanted)) if checks.contains(&Kind::Rollout.check(false)) => wanted,
         _ => BTreeSet::new(),
     }
@@ -141,7 +144,7 @@ pub(crate) fn degraded(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
     let selected = Kind::ALL.into_iter().filter(|kind| outcomes.iter().any(|it| it.check == kind.check(is_external)));
     let degradations: Vec<Degradation> = selected.flat_map(|kind| of_kind(facts, kind)).collect();
     if degradations.is_empty() {
-        return Degraded::default();
+        return Degraded { degradations, work: work::without_degradation(facts) };
     }
     Degraded { work: work::in_progress(facts, &degradations, findings), degradations }
 }

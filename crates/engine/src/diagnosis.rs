@@ -32,6 +32,7 @@ use crate::configuration::{Comparison, Configuration};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
+use crate::impact::{Impact, impact};
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
@@ -95,6 +96,7 @@ pub struct Diagnosis {
     pub operator_version: Option<String>,
     /// None without a cluster.
     pub vitals: Option<Vitals>,
+    pub impact: Option<Impact>,
     pub outcomes: Vec<Outcome>,
     pub findings: Vec<Placed>,
     /// Root causes, best first, as indices into `findings`.
@@ -297,7 +299,8 @@ fn conclude(
     explain::roots(facts, &mut findings, &mut analyses, baseline);
     let mut findings = alike::incidents(findings, &keys, &analyses, scope.apart);
     present(facts, &mut findings, &outcomes, scope, operator_version.as_deref());
-    let roots = rank::rank(&mut findings);
+    let impact = impact(facts, checks, &findings).filter(|_| !scope.as_written);
+    let roots = rank::rank(&mut findings, impact.as_ref());
 
     let degraded = degraded(facts, &outcomes, &findings);
     let object = facts.ceph_clusters().ok().and_then(|all| {
@@ -311,6 +314,7 @@ fn conclude(
         object: object.cloned(),
         operator_version,
         vitals: cluster.map(|_| vitals(facts, object)),
+        impact,
         basis: Basis { verified: verified(facts, &outcomes, &findings, &degraded), degraded, ..Basis::default() },
         outcomes,
         findings,

@@ -30,6 +30,7 @@
 //! - [`actions`]: the check of a remedy's actions against the facts.
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
+//! - [`impact`]: whether I/O goes on, the replicas of the worst data, and what may fail next.
 //! - [`degraded`]: mons and OSDs that are down and PGs that lack replicas, with or without a finding.
 //! - [`verified`]: which kinds of things were all seen to be current.
 //! - [`obstacles`]: the taints and cordons that keep pods off their nodes.
@@ -51,6 +52,7 @@ pub mod diagnosis;
 pub mod findings;
 pub mod hazards;
 pub mod hop;
+pub mod impact;
 pub mod inspect;
 pub mod lookup;
 mod movement;

@@ -4,12 +4,13 @@
 //! # Where the trouble begins
 //!
 //! One mark of a story may be the *first bad* one. It is chosen for the first root cause, the one that a person
-//! should act on; for the next one where no mark belongs to it:
+//! should act on. If no mark belongs to it, the start was not seen.
 //!
 //! 1. What belongs to the trouble is what the root cause and all that it explains are about: their objects and
-//!    their places (nodes, daemons, networks). A mark about one of them, or at one of them, belongs to it.
+//!    their places (nodes, daemons, networks). A mark about one of them, or at one of them, belongs to it; at a node, only if
+//!    the root cause is about that node.
 //! 2. The trouble starts at the time that the root cause reports, else at the earliest time of what it
-//!    explains. Where none tells a time, the last row of bad marks without a pause of half a day counts.
+//!    explains. Where none tells a time, only what the findings quote and the last change of a guilty object count.
 //! 3. The earliest bad mark that belongs to it, and is not older than that, is the first bad one. A boot of a node of
 //!    the trouble, or a change of a guilty object, counts as bad there, and only there; it may be ten minutes older.
 //!

@@ -1,6 +1,9 @@
-//! `why alert/NAME` and `why alert/all`.
+//! `why alert/NAME`, `why alert/all` and `why -f`.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -8,17 +11,21 @@ use serde::Serialize;
 
 use crate::alerts::attribution::Identity;
 use crate::alerts::metrics::{Metrics, Sample};
+use crate::alerts::notification::Notification;
 use crate::alerts::rules::Rule;
 use crate::alerts::trends::Trend;
 use crate::alerts::{Answer, Observed, State, Verdict, human};
 use crate::clean::sentence;
 use crate::cli::Cli;
+use crate::cluster::names::some_of;
 use crate::commands::opening::{block_on, open, target};
 use crate::commands::progress::Progress;
 use crate::commands::question::{Diagnosed, Question};
+use crate::decode::decoded;
 use crate::exit::{Exit, Failed};
 use crate::lang::Text;
 use crate::lookup;
+use crate::page::Page;
 use crate::report::{ApiVersion, Finding};
 use crate::screen::Screen;
 
@@ -51,21 +58,52 @@ struct Alert<'d> {
     causes: Vec<&'d Finding>,
 }
 
+/// Alertmanager sends a few kilobytes for each alert.
+const NOTIFICATION_BYTES: u64 = 16 << 20;
+
 pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed> {
-    let (rule, mut question) = (rule(name)?, Question::of(cli)?);
+    print(cli, rule(name)?.as_slice(), None, screen)
+}
+
+pub(in crate::commands) fn of_notification(cli: &Cli, path: &Path, screen: &Screen) -> Result<Exit, Failed> {
+    let read = || {
+        let input: Box<dyn Read> =
+            if path == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+        let mut bytes = Vec::new();
+        input.take(NOTIFICATION_BYTES + 1).read_to_end(&mut bytes)?;
+        anyhow::ensure!(bytes.len() as u64 <= NOTIFICATION_BYTES, "it is larger than 16 MiB");
+        Notification::parse(&decoded(&bytes))
+    };
+    let Notification { rules, others, metrics } =
+        read().map_err(|error| Failed::usage(anyhow::anyhow!("{}: {error:#}", path.display())))?;
+    if !others.is_empty() {
+        screen.complain(&format!("note: left out, as they are not Rook's alerts: {}", some_of(others, 5).english()));
+    }
+    print(cli, &rules, Some(metrics), screen)
+}
+
+/// Without rules, those that are active.
+fn print(cli: &Cli, rules: &[Rule], metrics: Option<Metrics>, screen: &Screen) -> Result<Exit, Failed> {
+    let mut question = Question::of(cli)?;
     question.lang = cli.output.language(screen);
-    let read = block_on(screen, |progress| read(cli.clone(), question, progress))?;
-    answer(cli, rule, read, screen.width, |document, page, exit| {
-        crate::commands::print(screen, cli.output.output, document, |_| page)?;
-        Ok(exit)
-    })
+    let read = block_on(screen, |progress| read(cli.clone(), question, metrics, progress))?;
+    answer(
+        cli,
+        rules,
+        read,
+        || cli.output.page(screen),
+        |document, page, exit| {
+            crate::commands::print(screen, cli.output.output, document, |_| page)?;
+            Ok(exit)
+        },
+    )
 }
 
 /// As `-o json` prints it.
 pub(in crate::commands) async fn json(cli: &Cli, question: Question, name: &str) -> Result<serde_json::Value, Failed> {
     let rule = rule(name)?;
-    let read = read(cli.clone(), question, Progress::hidden()).await?;
-    answer(cli, rule, read, 0, |document, _, _| Ok(serde_json::to_value(document)?))
+    let read = read(cli.clone(), question, None, Progress::hidden()).await?;
+    answer(cli, rule.as_slice(), read, || Page::new(0), |document, _, _| Ok(serde_json::to_value(document)?))
 }
 
 fn rule(name: &str) -> Result<Option<Rule>, Failed> {
@@ -74,13 +112,16 @@ fn rule(name: &str) -> Result<Option<Rule>, Failed> {
 
 fn answer<T>(
     cli: &Cli,
-    rule: Option<Rule>,
+    rules: &[Rule],
     (Diagnosed { diagnoses, reports }, metrics): (Diagnosed, Result<Metrics, Text>),
-    width: usize,
+    page: impl Fn() -> Page,
     deliver: impl FnOnce(&Document<'_>, String, Exit) -> Result<T, Failed>,
 ) -> Result<T, Failed> {
     let namespaces = Vec::from_iter(diagnoses.iter().filter_map(|it| Some(it.cluster.as_ref()?.ns.as_str())));
-    let chosen = cli.source.namespace.as_deref().filter(|it| namespaces.contains(it));
+    let notified = metrics.iter().flat_map(|it| &it.alerts).filter(|it| it.starts_at.is_some());
+    let notified = BTreeSet::from_iter(notified.map(|it| it.label("namespace")));
+    let notified = notified.first().copied().filter(|_| notified.len() == 1);
+    let chosen = cli.source.namespace.as_deref().or(notified).filter(|it| namespaces.contains(it));
     let observed = Vec::from_iter(diagnoses.iter().zip(&reports).filter_map(|(diagnosis, report)| {
         let ns = diagnosis.cluster.as_ref().map(|it| it.ns.as_str());
         let facts = diagnosis.facts();
@@ -94,13 +135,17 @@ fn answer<T>(
     }));
     let (mut exit, mut pages, mut items) = (Exit::Healthy, Vec::new(), Vec::new());
     for observed in &observed {
-        let answers = rule.map_or_else(|| active(observed), |rule| vec![Answer::new(rule, observed)]);
-        let unread = (rule.is_none() && (human::unread(observed).is_some() || observed.health.is_none()))
+        let answers = if rules.is_empty() {
+            active(observed)
+        } else {
+            rules.iter().map(|it| Answer::new(*it, observed)).collect()
+        };
+        let unread = (rules.is_empty() && (human::unread(observed).is_some() || observed.health.is_none()))
             .then_some(Exit::Unknown);
         exit = answers.iter().map(Answer::exit).chain(unread).fold(exit, Exit::worse);
-        pages.push(match rule {
-            Some(_) => human::one(&answers[0], observed, width),
-            None => human::all(&answers, observed, width),
+        pages.push(match rules {
+            [_] => human::one(&answers[0], observed, page()),
+            _ => human::all(&answers, observed, page()),
         });
         items.push(item(observed, answers));
     }
@@ -111,6 +156,7 @@ fn answer<T>(
 async fn read(
     cli: Cli,
     mut question: Question,
+    notified: Option<Metrics>,
     progress: Progress,
 ) -> Result<(Diagnosed, Result<Metrics, Text>), Failed> {
     let (target, url) = (target(&cli)?, &cli.choice.prometheus);
@@ -120,9 +166,10 @@ async fn read(
     let (started, opened) = (Instant::now(), open(target, question.scope.timeout).await?);
     opened.require_connection()?;
     // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
-    let metrics = match opened.bundle().filter(|_| url.is_none()) {
-        Some(bundle) => Metrics::recorded(bundle),
-        None => Metrics::read(opened.live(), url.as_ref()).await,
+    let metrics = match (notified, opened.bundle().filter(|_| url.is_none())) {
+        (Some(metrics), _) => Ok(metrics),
+        (None, Some(bundle)) => Metrics::recorded(bundle),
+        (None, None) => Metrics::read(opened.live(), url.as_ref()).await,
     };
     Ok((question.ask(&opened, started, &progress).await?, metrics))
 }

@@ -4,7 +4,10 @@ use jiff::SignedDuration;
 
 use super::Held;
 use crate::cluster::ceph::held::held;
-use crate::facts::{Facts, Gap, Select, both};
+use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::impact::placement::Placement;
+use crate::impact::quorum::Quorum;
+use crate::lang::listed;
 use crate::objects::ceph::QuorumStatus;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -14,16 +17,12 @@ pub(super) fn quorum(facts: &Facts<'_>, without: &[String]) -> Result<Held, Gap>
     if holds_nothing(facts)? {
         return Ok(Held::Yes);
     }
-    let status = facts.quorum_status()?;
-    // One that is out already takes nothing away.
-    if !without.is_empty() && !names(status).any(|name| without.iter().any(|mon| mon == name)) {
-        return Ok(Held::Yes);
-    }
-    // A map that names fewer monitors than are in quorum is not whole.
-    let all = status.monmap.mons.len().max(status.quorum_names.len());
-    let majority = all / 2 + 1;
-    let left: Vec<&str> = names(status).filter(|name| !without.iter().any(|mon| mon == name)).collect();
-    Ok(Held::when(left.len() >= majority, || {
+    let quorum = Quorum::of(facts.quorum_status()?);
+    let is_gone = |name: &str| without.iter().any(|mon| mon == name);
+    let (all, majority) = (quorum.mons, quorum.majority());
+    let left = Vec::from_iter(quorum.members.iter().copied().filter(|it| !is_gone(it)));
+    let holds = if without.is_empty() { left.len() >= majority } else { !quorum.ends_without(is_gone) };
+    Ok(Held::when(holds, || {
         if left.is_empty() {
             return say!("none of the {} monitors would be in quorum, and {} are needed", all, majority);
         }
@@ -84,7 +83,18 @@ pub(super) fn mon_rejoined(facts: &Facts<'_>, mon: &str) -> Result<Held, Gap> {
 const CLOCKS_DIFFER: SignedDuration = SignedDuration::from_secs(5);
 
 pub(super) fn ok_to_stop(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
-    let answer = facts.ok_to_stop(osds)?;
+    let (answer, placement) = both(facts.ok_to_stop(osds), optional(Placement::read(facts, false)))?;
+    // Ceph takes a while to notice that an OSD is gone.
+    if let Some(placement) = placement.filter(|it| answer.ok_to_stop && !it.silent.is_empty())
+        && let Some(pool) = placement.stopped_by(&osds.iter().copied().collect())
+    {
+        let silent = listed(placement.silent.iter().take(4).map(|id| format!("osd.{id}")));
+        return Ok(Held::No(say!(
+            "pool {} would stop: Ceph counts {} as up, but it does not run",
+            pool.pool_name,
+            silent
+        )));
+    }
     Ok(Held::when(answer.ok_to_stop, || match answer.bad_become_inactive.len() {
         0 if !answer.reason.is_empty() => say!("{}", answer.reason),
         0 => say!("Ceph says no ({} PGs are not ok)", answer.num_not_ok_pgs),

@@ -59,6 +59,8 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         tool: Tool { version: "0".into() },
         exit_code: 2,
         fail_on: FailOn::Warning,
+        impact: None,
+        in_progress: None,
         cluster: None,
         vitals: None,
         context: None,

@@ -64,6 +64,9 @@ fn summary(part: &Part<'_>) -> Markup {
             (words::verdict(report.verdict).badge()) " " span.name { (name(report)) }
             @for sign in headline::vitals(report) { " · " (sign) }
         }
+        @for (label, parts) in report.impact_lines() {
+            p.next { strong { (label) } " " (parts.join(" · ")) }
+        }
         @if let Some(next) = headline::first_root(report).and_then(|root| next::command(report, root)) {
             p.next { (told(&say!("Next: "))) code { (next) } }
         }

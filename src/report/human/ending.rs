@@ -18,7 +18,7 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
     let command = next::command(report, root);
     let label = if root.confidence == Confidence::Low { say!("Check") } else { say!("Fix") };
     let [label, next] = aligned([label, say!("Next")].map(|it| format!("{}  ", it.told(report.lang))));
-    let obstacle = next::obstacle(report, root);
+    let (obstacle, is_by_hand) = (next::obstacle(report, root), next::by_hand(report, root).is_some());
     let label = if command.is_some() || obstacle.is_some() { &label } else { &next };
     if let Some(text) = planned(page, report, root) {
         page.hang(&[(Ink::Bold, label)], Ink::Plain, &text);
@@ -32,7 +32,13 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
         };
         page.hang(&[(Ink::Bold, label)], Ink::Plain, &text.told(report.lang));
     }
-    if let Some(command) = command {
+    if let Some(step) = next::by_hand(report, root).filter(|_| is_whole).or(command.clone().filter(|_| is_by_hand)) {
+        page.hang_unwrapped(
+            &[(Ink::Bold, &format!("{}  ", say!("Next (by hand)").told(report.lang)))],
+            Ink::Bold,
+            &step,
+        );
+    } else if let Some(command) = command {
         page.hang_unwrapped(&[(Ink::Bold, &next)], Ink::Bold, &command);
     } else if let Some(obstacle) = obstacle {
         let text = sentence(say!("`fix` would refuse now, as {}", obstacle).told(report.lang));
@@ -51,7 +57,8 @@ fn planned(page: &Page, report: &Report, root: &Finding) -> Option<String> {
 pub(crate) fn next(page: &mut Page, report: &Report, root: &Finding) {
     if let Some(command) = next::command(report, root) {
         page.blank();
-        page.hang_unwrapped(&[(Ink::Bold, &format!("{}  ", say!("Next").told(report.lang)))], Ink::Bold, &command);
+        let label = if next::by_hand(report, root).is_some() { say!("Next (by hand)") } else { say!("Next") };
+        page.hang_unwrapped(&[(Ink::Bold, &format!("{}  ", label.told(report.lang)))], Ink::Bold, &command);
     }
 }
 

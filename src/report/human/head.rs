@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 
 use super::verdict::verdict_of;
+use crate::impact::Io;
 use crate::page::{Ink, Page};
 use crate::report::words::{minute, nothing_seen};
 use crate::report::{Cluster, Report, SourceKind, Verdict, headline};
@@ -16,6 +17,7 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
     page.marked(mark, Ink::Bold, &headline::headline(report));
     // A sentence that names the cluster has just done so.
     if report.verdict == Verdict::Healthy && !is_partial {
+        impact(page, report);
         page.parts(Ink::Plain, &headline::vitals(report));
     } else {
         signs(page, report);
@@ -40,7 +42,7 @@ pub(super) fn notes(page: &mut Page, report: &Report) {
     }
 }
 
-/// Which cluster, and how Ceph is.
+/// The impact, which cluster, and how Ceph is.
 pub(crate) fn signs(page: &mut Page, report: &Report) {
     let Some(cluster) = &report.cluster else {
         if report.context.is_some() {
@@ -55,7 +57,17 @@ pub(crate) fn signs(page: &mut Page, report: &Report) {
         format!("{}/{}", cluster.namespace, cluster.name)
     };
     let parts: Vec<String> = context.into_iter().chain([name]).chain(headline::vitals(report)).collect();
+    impact(page, report);
     page.parts(Ink::Plain, &parts);
+}
+
+/// What users lose, and how much margin is left.
+pub(super) fn impact(page: &mut Page, report: &Report) {
+    let is_blocked = report.impact.as_ref().is_some_and(|it| it.io >= Io::WritesBlocked);
+    let inks = [if is_blocked { Ink::Critical } else { Ink::Plain }, Ink::Plain];
+    for ((label, parts), ink) in report.impact_lines().zip(inks) {
+        page.hang(&[(Ink::Plain, "  "), (Ink::Bold, &label), (Ink::Plain, "  ")], ink, &parts.join(" · "));
+    }
 }
 
 /// `Rook v1.17.4`, `Ceph 19.2.2`, `Kubernetes v1.31.9`, `recorded 2025-06-30 10:42Z`

@@ -26,6 +26,10 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
     let said = [degraded, causes(report), waiting(report), blindness(report), counted(report), asked, sampled];
     let said: Vec<Text> = said.into_iter().flatten().collect();
     let said = if said.is_empty() { name } else { say!("{}: {}", name, clauses(said)) };
+    let cause = headline::first_root(report).map(|_| headline::short(report));
+    let impact = report.impact.iter().filter(|_| report.verdict != Verdict::Healthy);
+    let impact = impact.flat_map(|it| [it.summary.clone(), say!("margin: {}", it.margin_summary).told(report.lang)]);
+    let said = Vec::from_iter([said.told(report.lang)].into_iter().chain(cause).chain(impact)).join(" | ");
     let first = [(ink, mark), (Ink::Plain, " "), (ink, word.as_str()), (Ink::Plain, "  ")];
-    page.hang_unwrapped(&first, Ink::Bold, &said.told(report.lang));
+    page.hang_unwrapped(&first, Ink::Bold, &said);
 }

@@ -2,15 +2,14 @@
 
 use serde_json::Value;
 
+use super::buckets::Buckets;
 use crate::action::{Kind, Mutation};
 use crate::check::Text;
 use crate::cluster::kube::quantity;
-use crate::cluster::rook::operator::rook_version;
 use crate::cure::pool_users::users;
-use crate::facts::{self, Fact, Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{self, Fact, Facts, Gap, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
-use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 use crate::shell::Command;
 
@@ -18,7 +17,11 @@ use crate::shell::Command;
 pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
     let changes = steps.iter().filter(|it| !it.only_reads() && !it.is_withdrawn());
     let mut advised = changes.clone().enumerate().filter(|(at, step)| *at == 0 || step.acts_now());
-    let buckets = if advised.any(|(_, step)| provisions_buckets(step)) { bucket_policies(facts) } else { Ok(None) };
+    let buckets = if advised.any(|(_, step)| provisions_buckets(step)) {
+        Buckets::read(facts).map(|it| it.known())
+    } else {
+        Ok(None)
+    };
     let writes = changes.flat_map(Command::writes);
     let (ratio, pools) = if writes.clone().any(Mutation::starts_reconcile) {
         (full_ratio(facts), pool_limits(facts, |_| true))
@@ -49,32 +52,9 @@ pub fn of_pools(facts: &Facts<'_>, owners: &[&str]) -> Result<Option<Text>, Gap>
     if owners.is_empty() { Ok(None) } else { pool_limits(facts, |owner| owners.contains(&owner)) }
 }
 
-/// From 1.16 on, Rook removes what an OBC does not specify. It does so when it starts, and when a CephCluster changes.
+/// The warning for a step or a plan, which also names the buckets that could not be read.
 pub fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
-    let (version, has_obcs) = both(rook_version(facts), optional(may_lose_policies(facts)))?;
-    let may_have_obcs = match has_obcs {
-        Some(has_obcs) => has_obcs,
-        None => optional(facts.daemon_deployments())?
-            .is_some_and(|rows| rows.iter().any(|row| row.name.starts_with("rook-ceph-rgw-"))),
-    };
-    Ok((may_have_obcs && version.is_none_or(|it| it >= (1, 16, 0))).then(|| {
-        say!("Rook then removes the policies and lifecycle rules that were set through S3 on the buckets of OBCs")
-    }))
-}
-
-/// Whether an OBC may have a bucket of Rook whose policy or lifecycle rules it does not specify.
-fn may_lose_policies(facts: &Facts<'_>) -> Result<bool, Gap> {
-    if !facts.installed(kinds::BUCKET_CLAIM)? {
-        return Ok(false);
-    }
-    let (obcs, classes) = both(facts.list::<BucketClaim>(None, Select::all()), optional(facts.storage_classes()))?;
-    Ok(obcs.iter().any(|obc| {
-        let class = classes.into_iter().flatten().find(|it| it.metadata.name == obc.spec.storage_class_name);
-        let specifies = |key: &&str| obc.spec.additional_config.contains_key(*key);
-        class.is_none_or(|it| it.provisioner.ends_with("ceph.rook.io/bucket"))
-            && !["Pending", "Failed"].contains(&obc.status.phase.as_str())
-            && !["bucketPolicy", "bucketLifecycle"].iter().all(specifies)
-    }))
+    Ok(Buckets::read(facts)?.possible())
 }
 
 /// A ratio is raised in Ceph to let writes continue.

@@ -7,3 +7,4 @@ pub(crate) mod installation;
 pub mod operator;
 pub(crate) mod revisions;
 pub(crate) mod rollout;
+pub mod upgrade;

@@ -1,20 +1,25 @@
-//! The routine work during which Ceph is degraded: a drain, a boot, a rollout or a recovery.
+//! The routine work during which Ceph is degraded: a drain, an install, an upgrade, a boot, a rollout or a recovery.
 
 use std::collections::BTreeSet;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::{Degradation, Kind};
 use crate::check::outcome::Placed;
 use crate::check::{Place, Text};
 use crate::cluster::node::budgets::{covers, pods_on, tight};
-use crate::cluster::node::maintenance::cordoned_at;
+use crate::cluster::node::maintenance::{cordoned_at, in_maintenance};
+use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::Facts;
+use crate::facts::tables::PodRow;
 use crate::lang::listed;
 use crate::objects::kube::Node;
 use crate::state::State;
 use crate::status::{Phase, reconcile};
 use crate::{say, time};
+
+const INSTALL: SignedDuration = SignedDuration::from_hours(1);
+const FIRST_DAEMONS: SignedDuration = SignedDuration::from_mins(8);
 
 const RECOVERING: [&str; 8] =
     ["peering", "activating", "creating", "premerge", "recovering", "recovery_wait", "backfilling", "backfill_wait"];
@@ -40,6 +45,8 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
         degradations.iter().any(|it| matches!(it.kind, Kind::PgsDegraded | Kind::PgsInactive | Kind::PgsInconsistent));
     let work = drain(facts, &nodes)
         .or_else(|| boot(facts, &nodes, findings))
+        .or_else(|| install(facts, true))
+        .or_else(|| upgrade(facts))
         .or_else(|| if is_down { None } else { recovery(facts) })
         .or_else(|| rollout(facts))
         .or_else(|| restart(facts, &daemons, is_of_pgs))
@@ -47,9 +54,51 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
     Work { since: work.since.or_else(|| last_change(facts, degradations)), ..work }
 }
 
+/// The work that shows while nothing is degraded.
+pub(super) fn without_degradation(facts: &Facts<'_>) -> Work {
+    install(facts, false).or_else(|| upgrade(facts)).unwrap_or_default()
+}
+
+/// A CephCluster is Ready before its OSDs are up, and before its filesystems and object stores exist.
+fn install(facts: &Facts<'_>, is_degraded: bool) -> Option<Work> {
+    let cluster = facts.ceph_cluster().ok().filter(|it| !it.spec.external.enable)?;
+    let since = cluster.metadata.creation_timestamp?;
+    let is_within = |time| time::is_within(facts, Some(since), time);
+    let is_on = if cluster.was_ready() { is_degraded && is_within(FIRST_DAEMONS) } else { is_within(INSTALL) };
+    let ready = |pods: Result<&[PodRow], _>| {
+        let pods = Vec::from_iter(pods.ok()?.iter().filter(|it| !it.is_replaced() && !it.name.contains("-canary-")));
+        Some((pods.iter().filter(|it| it.is_well()).count(), pods.len()))
+    };
+    let ((mons, _), (mgrs, _), (osds, all_osds)) =
+        (ready(facts.mon_pods())?, ready(facts.mgr_pods())?, ready(facts.osd_pods())?);
+    let osds = if all_osds == 0 { say!("no OSD yet") } else { say!("{} of {} OSDs", osds, all_osds) };
+    let all_mons = if cluster.spec.mon.count == 0 { 3 } else { cluster.spec.mon.count };
+    let summary = say!(
+        "the install (Ready: {} of {} mons, {} of {} mgrs, {})",
+        mons,
+        all_mons,
+        mgrs,
+        cluster.spec.mgr.count.max(1),
+        osds
+    );
+    is_on.then_some(Work { summary: Some(summary), since: Some(since), waits_for: None })
+}
+
+/// Images also differ for good, where a Deployment has its own.
+fn upgrade(facts: &Facts<'_>) -> Option<Work> {
+    let status = reconcile(facts).ok().filter(|it| it.phase == Phase::InProgress)?;
+    let upgrade = Upgrade::read(facts).ok().filter(|it| it.behind() > 0)?;
+    let (all, behind) = (upgrade.daemons.len(), upgrade.behind());
+    let summary = say!("the upgrade to {} ({} of {} daemons have it)", upgrade.target, all - behind, all);
+    Some(Work { summary: Some(summary), since: status.since, waits_for: None })
+}
+
 fn drain(facts: &Facts<'_>, nodes: &BTreeSet<&str>) -> Option<Work> {
     let cordoned = facts.nodes().ok()?.iter().filter(|it| it.is_cordoned()).map(|it| it.name.as_str());
-    let cordoned: Vec<&str> = cordoned.filter(|name| nodes.contains(name)).collect();
+    let cordoned: Vec<&str> = cordoned.collect();
+    // A gateway or an MDS that was evicted is on no node.
+    let recent = if nodes.is_empty() { in_maintenance(facts).unwrap_or_default() } else { BTreeSet::new() };
+    let cordoned = Vec::from_iter(cordoned.into_iter().filter(|name| nodes.contains(name) || recent.contains(name)));
     let since = cordoned.iter().filter_map(|name| cordoned_at(facts.object::<Node>("", name).ok()??)).min();
     (!cordoned.is_empty()).then(|| Work {
         summary: Some(match blocked_drain(facts, &cordoned) {

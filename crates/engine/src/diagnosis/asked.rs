@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Answered, Check, Finding, Severity};
 use crate::facts::{Fact, Facts, Gap};
-use crate::{activity, degraded};
+use crate::{activity, degraded, impact};
 
 use crate::reading::{self, Depth};
 
@@ -57,6 +57,7 @@ impl Answers {
         }
         let mut wanted = reading::wants(facts, &findings, &mut ends);
         wanted.extend(degraded::wants(facts, checks));
+        wanted.extend(impact::wants(facts, checks));
         wanted.extend(super::hosts::wants(facts, findings.iter().map(|(_, it)| it)));
         let mut ends = ends.into_iter();
         for check in checks {

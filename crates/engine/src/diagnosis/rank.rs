@@ -8,11 +8,14 @@ use crate::check::{Area, Confidence, Severity};
 use crate::checks::node::pasted_error;
 use crate::checks::opr::do_not_reconcile_left::is_cleanup_policy;
 use crate::facts::kinds;
+use crate::impact::Impact;
 use crate::state::State::*;
 
 /// What users lose, from the most to the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Loss {
+    /// The I/O of a pool, a filesystem or an object store is blocked.
+    Outage,
     /// A volume or a bucket cannot be used or created.
     Unavailable,
     /// One more failure loses data or service.
@@ -21,12 +24,13 @@ enum Loss {
     Housekeeping,
 }
 
-fn loss(placed: &Placed) -> Loss {
+fn loss(placed: &Placed, impact: Option<&Impact>) -> Loss {
     let Placed { check, finding, .. } = placed;
     // Not the deletion of a PV, a snapshot, or a log line about a bucket that works.
     let is_request = check.area != Area::Opr
         && finding.objects.first().is_some_and(|it| [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&&*it.kind));
     match (placed.state(), finding.severity) {
+        _ if impact.is_some_and(|it| it.is_blocked_by(placed)) => Loss::Outage,
         (_, Severity::Info) | (Rights, _) => Loss::Housekeeping,
         (Advised | Clean | Replicas | MonStore | Deletion | Definitions, Severity::Critical) => Loss::AtRisk,
         (_, Severity::Critical) | (Bucket, _) => Loss::Unavailable,
@@ -44,7 +48,7 @@ fn loss(placed: &Placed) -> Loss {
 
 /// Root causes, by what users lose through them and their consequences. Among equals: the more severe, what holds more others back,
 /// the higher confidence, a fault before what only shows one, then area by area from the ground up.
-pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
+pub(super) fn rank(findings: &mut [Placed], impact: Option<&Impact>) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
     // An outage that a critical root cause explains does not lift a warning that shares in it.
@@ -52,7 +56,11 @@ pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let explained = roots.iter().zip(&below).filter(|(at, _)| is_critical(**at)).flat_map(|(_, below)| below);
     let explained: BTreeSet<usize> = explained.copied().filter(|at| is_critical(*at)).collect();
     let rank = |at, below| {
-        if is_critical(at) { rank_of(findings, at, below) } else { rank_of(findings, at, &(below - &explained)) }
+        if is_critical(at) {
+            rank_of(findings, at, below, impact)
+        } else {
+            rank_of(findings, at, &(below - &explained), impact)
+        }
     };
     let mut ranked: Vec<_> = roots.iter().zip(&below).map(|(&at, below)| (rank(at, below), at)).collect();
     ranked.sort();
@@ -72,12 +80,12 @@ pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     ranked.into_iter().map(|(_, at)| at).collect()
 }
 
-fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord + use<> {
+fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>, impact: Option<&Impact>) -> impl Ord + use<> {
     let placed = &findings[at];
     let worst = below.iter().chain([&at]).map(|&at| findings[at].finding.severity).max();
     (
         !is_cleanup_policy(placed.check, &placed.finding),
-        below.iter().chain([&at]).map(|&at| loss(&findings[at])).min(),
+        below.iter().chain([&at]).map(|&at| loss(&findings[at], impact)).min(),
         Reverse(worst),
         // That something cannot be seen, for no known reason or for lack of a permission, says less than a fault that was seen.
         placed.check.about_sight

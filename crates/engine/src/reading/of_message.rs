@@ -152,13 +152,18 @@ fn known(
         }
         let words = names::of_meaning(facts, finding, &observation.evidence, &meaning);
         let message = meaning.message;
+        // What the message says of this pod is true; only its reach is tested.
+        let mut claim = message.means.text(&words);
         let because = match verdict {
             Verdict::Refuted(because) => Some(because),
             _ if message.releases.is_empty() && is_killed_without_limit(facts, finding, observation) => {
                 Some(say!("the container has no memory limit"))
             }
             _ if redundant::is_applied(facts, message, &words) => Some(say!("its fix is already in place")),
-            _ if message.scope == Some(Scope::Cluster) => scope::works_elsewhere(facts, finding, &meaning.words),
+            _ if message.scope == Some(Scope::Cluster) => {
+                claim = say!("a setting that is wrong for all nodes");
+                scope::works_elsewhere(facts, finding, &meaning.words)
+            }
             _ => None,
         };
         let Some(because) = because else {
@@ -166,7 +171,7 @@ fn known(
             continue;
         };
         let can_be_stated = survivors.is_empty() && message.means.names.iter().all(|name| words.contains_key(name));
-        analysis.rule_out(can_be_stated.then(|| RuledOut { cause: message.means.text(&words), because }));
+        analysis.rule_out(can_be_stated.then(|| RuledOut { cause: claim, because }));
     }
     Ok(survivors)
 }

@@ -167,7 +167,7 @@ fn compare(
         let peer = suspect.as_ref().zip(line).and_then(|(it, line)| it.peer_with(facts, line, meaning, &mut reads));
         refuted.extend(peer.and_then(|peer| {
             let because = say!("{} logs the same, and is healthy", peer.stable_name());
-            Some(RuledOut { cause: candidate.describe(facts, finding)?.0, because })
+            Some(RuledOut { cause: say!("that this is the cause: {}", candidate.describe(facts, finding)?.0), because })
         }));
         peer.is_none()
     });

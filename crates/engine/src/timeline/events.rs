@@ -53,7 +53,11 @@ fn moment(event: &Event, sources: &Sources<'_>) -> Option<Moment> {
     let known = sources.places.get(&(about.namespace.as_str(), about.name.as_str())).filter(|_| about.kind == "Pod");
     let kubelet = Some(event.node()).filter(|node| event.source.component == "kubelet" && !node.is_empty());
     let moment = moment.at(known.into_iter().flatten().cloned()).at(kubelet.map(Place::node));
-    Some(if event.reason == "Rebooted" { moment.bad(false).may_begin() } else { moment })
+    Some(if ["Rebooted", "ScalingReplicaSet"].contains(&event.reason.as_str()) {
+        moment.bad(false).may_begin()
+    } else {
+        moment
+    })
 }
 
 fn kind(event: &Event) -> MarkKind {

@@ -20,8 +20,8 @@ const PAUSE: SignedDuration = SignedDuration::from_hours(12);
 pub fn ordered(mut moments: Vec<Moment>, findings: &[Placed], roots: &[usize]) -> (Vec<Moment>, usize) {
     moments.sort_by_cached_key(|it| (it.at, it.kind, it.from.clone(), it.what.english()));
     let mut moments = each_once(moments);
-    let mut trouble = roots.iter().map(|&root| Trouble::of(findings, root));
-    let first = trouble.find_map(|trouble| Some((trouble.first_bad(&mut moments)?, trouble)));
+    let trouble = roots.first().map(|&root| Trouble::of(findings, root));
+    let first = trouble.and_then(|trouble| Some((trouble.first_bad(&mut moments)?, trouble)));
     let Some((first, trouble)) = first else { return bounded(moments, |moment| !moment.bad) };
     moments[first].first_bad = true;
     bounded(moments, |moment| (!moment.first_bad, !(moment.bad && trouble.has(moment)), !moment.bad))
@@ -134,11 +134,22 @@ impl<'d> Trouble<'d> {
 
     /// Whether it is one that this trouble may have begun with.
     fn is_bad(&self, moment: &Moment) -> bool {
-        let began = match moment.kind {
-            MarkKind::Boot => true,
-            _ => moment.about.as_ref().is_some_and(|about| self.guilty.contains(about)),
+        let is_of_guilty = moment.about.as_ref().is_some_and(|about| self.guilty.contains(about));
+        let is_own = match (moment.finding, self.since) {
+            (Some(_), _) => true,
+            (None, _) if moment.may_begin => {
+                return self.has(moment) && (is_of_guilty || (moment.kind == MarkKind::Boot && self.since.is_some()));
+            }
+            // Without a start, whatever once went wrong there would count.
+            (None, None) => false,
+            // Much happens on a node that has nothing to do with its daemons.
+            (None, Some(_)) => {
+                self.guilty.iter().any(|it| it.kind == "Node")
+                    || moment.about.as_ref().is_some_and(|about| self.objects.contains(&about))
+                    || moment.places.iter().any(|it| it.as_node().is_none() && self.places.contains(it))
+            }
         };
-        self.has(moment) && (moment.bad || (moment.may_begin && began))
+        self.has(moment) && moment.bad && is_own
     }
 
     /// The earliest, of moments in order; it is bad then, whatever it was.
@@ -154,7 +165,10 @@ impl<'d> Trouble<'d> {
                 (0..moments.len()).filter(is_since).find(bad)
             }
             None => {
-                let all: Vec<usize> = (0..moments.len()).filter(bad).collect();
+                let mut all: Vec<usize> = (0..moments.len()).filter(bad).collect();
+                // Of the changes before the first error, the last one counts.
+                let changes = all.iter().take_while(|&&at| moments[at].finding.is_none()).count();
+                all.drain(..changes.saturating_sub(1));
                 last_row(&all, |at| moments[at].at)
             }
         }?;

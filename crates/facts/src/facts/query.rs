@@ -37,6 +37,7 @@ pub(super) const PROCESS: &str = "process";
 pub(super) const MOUNTS: &str = "mounts";
 pub(super) const ADDRESSES: &str = "addresses";
 pub(super) const BUCKET: &str = "bucket";
+pub(super) const BUCKET_ATTRS: &str = "attrs";
 pub(super) const OBJECT_USER: &str = "object-user";
 pub(super) const ENDPOINT: &str = "endpoint";
 pub(super) const MON_LATENCY: &str = "mon-latency";
@@ -72,6 +73,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         PROCESS => daemons::READ_PROCESS.to_owned(),
         MOUNTS => mounts::script(),
         BUCKET => [CLIENT, gateway::AS_GATEWAY, gateway::READ_BUCKET].concat(),
+        BUCKET_ATTRS => [CLIENT, gateway::AS_GATEWAY, gateway::LIST_ATTRS].concat(),
         OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
         MON_LATENCY => daemons::TIME_MON.to_owned(),
         VOLUME => [CLIENT, AS_ADMIN, FIND_VOLUME].concat(),
@@ -192,6 +194,11 @@ impl<'s> Facts<'s> {
 
     pub fn bucket_stats(&self, gateway: &PodRow, bucket: &str) -> Result<&'s BucketStats, Gap> {
         self.query(gateway, "rgw", BUCKET, bucket)
+    }
+
+    /// The names of its attributes: `user.rgw.iam-policy`, `user.rgw.lc`.
+    pub fn bucket_attrs(&self, gateway: &PodRow, bucket: &str) -> Result<&'s [String], Gap> {
+        self.query::<Vec<String>>(gateway, "rgw", BUCKET_ATTRS, bucket).map(Vec::as_slice)
     }
 
     pub fn object_user(&self, gateway: &PodRow, uid: &str) -> Result<&'s ObjectUser, Gap> {

@@ -429,7 +429,7 @@ impl<'s> Facts<'s> {
         self.ceph(CephCommand::ConfigDump)
     }
 
-    /// Every placement group with its state and OSDs. Only `trace` queries them.
+    /// Every placement group with its state and OSDs. A diagnosis queries them only if some are not clean.
     pub fn placement_groups(&self) -> Result<&'s [ceph::Pg], Gap> {
         self.ceph::<ceph::PgDump>(CephCommand::PgDumpBrief).map(|dump| dump.pg_stats.as_slice())
     }

@@ -256,6 +256,8 @@ pub struct MonMap {
     pub epoch: u64,
     pub fsid: String,
     pub mons: Vec<Mon>,
+    /// In a stretch cluster, the mon in the third zone.
+    pub tiebreaker_mon: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -360,6 +362,7 @@ pub struct TreeNode {
     pub name: String,
     #[serde(rename = "type")]
     pub kind: String,
+    pub type_id: i64,
     pub children: Vec<i64>,
     /// `up`, `down` or `destroyed`; only OSDs have it.
     pub status: String,
@@ -397,6 +400,15 @@ pub struct OsdDump {
     pub range_blocklist: BTreeMap<String, String>,
     /// Placement groups that are read from another OSD than CRUSH says.
     pub pg_upmap_primaries: Vec<UpmapPrimary>,
+    pub stretch_mode: StretchMode,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct StretchMode {
+    pub stretch_mode_enabled: bool,
+    /// Not 0 while a zone is lost.
+    pub degraded_stretch_mode: u32,
 }
 
 impl OsdDump {
@@ -496,6 +508,9 @@ pub struct Pool {
     /// Empty where the data is copied, and not coded into parts.
     pub erasure_code_profile: String,
     pub crush_rule: i64,
+    /// In a stretch cluster a PG needs replicas in this many buckets of the CRUSH type with that ID.
+    pub peering_crush_bucket_count: usize,
+    pub peering_crush_bucket_barrier: i64,
     pub quota_max_bytes: u64,
     pub quota_max_objects: u64,
     /// `hashpspool,ec_overwrites,ec_optimizations`
@@ -523,6 +538,10 @@ pub struct Pg {
 }
 
 impl Pg {
+    pub fn state(&self) -> PgState {
+        PgState { state_name: self.state.clone(), count: 1 }
+    }
+
     pub fn pool(&self) -> Option<i64> {
         self.pgid.split('.').next()?.parse().ok()
     }

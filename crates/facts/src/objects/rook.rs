@@ -17,6 +17,11 @@ pub struct CephCluster {
 }
 
 impl CephCluster {
+    /// Whether the operator has ever been done with it: it keeps these conditions, and no others.
+    pub fn was_ready(&self) -> bool {
+        self.status.conditions.iter().any(|condition| ["Ready", "Connected"].contains(&condition.kind.as_str()))
+    }
+
     /// Whether its cleanup is confirmed before its deletion: Rook then creates and updates no mon, mgr or OSD.
     pub fn awaits_deletion(&self) -> bool {
         !self.spec.cleanup_policy.confirmation.is_empty() && self.metadata.deletion_timestamp.is_none()

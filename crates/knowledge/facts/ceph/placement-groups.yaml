@@ -359,7 +359,7 @@ messages:
 - id: ceph-stuck-stale
   says: 'stuck stale'
   refuted_by: ['OSDs up']
-  means: no OSD has reported this PG for a while; all that hold it are down
+  means: all OSDs that hold this PG are down
   cure: Start the OSDs that the line names after "last acting"; the PG then comes back on its own.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 2.5 is stuck stale for 12m, current state stale+active+undersized, last acting [2,0]'

@@ -15,7 +15,7 @@ use crate::lock;
 const LIGHT: [&str; 9] =
     ["ovn-ports", "mon-latency", "sysctls", "addresses", "cephfs-io", "throttling", "endpoint", "mounts", "process"];
 /// Queries that run for each item of a sample, and the time after which the rest of the sample is skipped.
-const SAMPLED: [&str; 3] = ["bucket", "image", "object-user"];
+const SAMPLED: [&str; 4] = ["attrs", "bucket", "image", "object-user"];
 const SAMPLE_TIME: Duration = Duration::from_secs(15);
 
 /// The last timeout of each query.

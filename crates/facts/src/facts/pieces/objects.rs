@@ -82,6 +82,9 @@ fn found(value: Value, command: Option<&Command>) -> Result<Recognized, String> 
     match command.map(|command| &command.asked) {
         _ if value.get("mons").is_some() && value.get("epoch").is_some() => Ok(Recognized::MonMap(value)),
         Some(PastedCommand::Ceph(words)) => Err(format!("no check reads `ceph {words}`")),
+        _ if ["/alerts/0", "/0"].iter().any(|at| value.pointer(&format!("{at}/labels/alertname")).is_some()) => {
+            Err("alerts from Alertmanager: give them to `kubectl rookdoctor why -f`".to_owned())
+        }
         _ => Err("JSON that no check reads".to_owned()),
     }
 }

@@ -19,7 +19,7 @@ pub(super) fn parse(name: &str, text: &[u8]) -> Result<Parsed, String> {
         query::PROCESS => view::<query::Process>(value(text)?),
         query::OBJECT_USER => view::<query::ObjectUser>(value(text)?),
         query::ENDPOINT => view::<query::HttpResult>(value(text)?),
-        query::ADDRESSES | query::OSD_KEYS => view::<Vec<String>>(value(text)?),
+        query::ADDRESSES | query::OSD_KEYS | query::BUCKET_ATTRS => view::<Vec<String>>(value(text)?),
         query::SAFE_TO_DESTROY => view::<Vec<i64>>(value(text)?["safe_to_destroy"].clone()),
         query::MON_LATENCY => view::<query::MonLatency>(value(text)?),
         query::VOLUME => Ok(Box::new(serde_json::from_slice::<bool>(text).map_err(|error| error.to_string())?)),

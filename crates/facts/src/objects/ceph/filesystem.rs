@@ -52,6 +52,8 @@ pub struct Mds {
     pub rank: i64,
     /// `up:active`, `up:replay`, `up:standby`
     pub state: String,
+    /// Set while the mons do not hear it.
+    pub laggy_since: Option<String>,
     pub addrs: Addresses,
     /// The id of the filesystem that it is meant for, if it is above 0.
     pub join_fscid: i64,

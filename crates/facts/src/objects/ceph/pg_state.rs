@@ -16,6 +16,11 @@ impl PgState {
         !self.is_inactive() && self.has_any(&["clean"]) && self.state_name.split('+').all(|it| ROUTINE.contains(&it))
     }
 
+    /// No OSD reports on it, so nothing is known of it.
+    pub fn is_unreported(&self) -> bool {
+        self.has_any(&["stale", "unknown"])
+    }
+
     /// The other words of a stale PG are those of its last report.
     pub fn is_inactive(&self) -> bool {
         !self.has_any(&["active"]) || self.has_any(&["stale"])
