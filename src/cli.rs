@@ -8,6 +8,7 @@ mod order;
 mod shared;
 mod time;
 mod top;
+pub mod work;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -36,7 +37,7 @@ pub(crate) const ABOUT: &str = "\
 Finds the root cause when a Rook-Ceph cluster breaks, and shows how to fix it.
 
 With no command, runs a read-only diagnosis of the current context's cluster.
-Only fix, guard, publish and probe --create, --storage or --clean write to the cluster.";
+Only fix, guard, publish, the commands for planned work, and probe --create, --storage or --clean write to the cluster.";
 
 pub(crate) const EXIT_STATUS: &str = "\
 Exit status:
@@ -106,6 +107,11 @@ pub struct Cli {
 }
 
 impl Cli {
+    fn is_planned_work(&self) -> bool {
+        use Command::{Abort, Drain, Resume, Retire, Shutdown};
+        matches!(self.command, Some(Drain(_) | Retire(_) | Shutdown(_) | Resume(_) | Abort(_)))
+    }
+
     /// The namespace of CephClusters that `-n` names. With `trace` and `why` it is that of the claim or the pod.
     pub fn cluster_namespace(&self) -> Option<&str> {
         let of_object = matches!(self.command, Some(Command::Trace { .. } | Command::Why { .. }));
@@ -147,6 +153,17 @@ pub enum Command {
     Probe(Probe),
     /// List the available fixes, or show, confirm, apply and verify one
     Fix(Fix),
+    /// Drain nodes for a reboot or other work, one failure domain at a time
+    Drain(work::Drain),
+    /// Move the data off an OSD or a node, and remove it from the cluster
+    Retire(work::Retire),
+    /// Stop the applications and Ceph in order, so that all machines can be powered off
+    Shutdown(work::Confirm),
+    /// Continue a drain or a retirement, or start the cluster after a shutdown
+    #[command(alias = "start")]
+    Resume(work::Resume),
+    /// Abandon a drain, a retirement or a shutdown, and restore what it has changed
+    Abort(work::Confirm),
     /// Watch the cluster and apply allowlisted fixes unattended
     Guard(Guard),
     /// Capture a cluster in a bundle that can be diagnosed anywhere (--bundle)
@@ -261,7 +278,7 @@ pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invo
     if matches!(cli.command, Some(Command::Capture(_))) && is_default {
         cli.source.timeout = CAPTURE_TIME;
     }
-    if matches!(cli.command, Some(Command::Watch(_) | Command::Guard(_))) && is_default {
+    if (matches!(cli.command, Some(Command::Watch(_) | Command::Guard(_))) || cli.is_planned_work()) && is_default {
         cli.source.timeout = NO_LIMIT;
     }
     if let Some(Command::Fix(fix)) = &mut cli.command {

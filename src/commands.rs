@@ -30,10 +30,12 @@ mod trace;
 mod version;
 mod watch;
 mod why;
+mod work;
 
 use serde::Serialize;
 
 use self::baseline::Baseline;
+use self::work::Request;
 use crate::cli::{Cli, Command, Format, Invocation};
 use crate::exit::{Exit, Failed};
 use crate::knowledge;
@@ -56,6 +58,11 @@ pub fn run_invocation(Invocation { cli, baseline, top }: &Invocation, screen: &S
         Some(Command::Trace { object }) => return trace::run(cli, object, screen),
         Some(Command::Watch(flags)) => return watch::run(cli, flags, screen),
         Some(Command::Fix(flags)) => return fix::run(cli, flags, baseline, screen),
+        Some(Command::Drain(it)) => return work::run(cli, Request::Drain(it), &it.confirm, screen),
+        Some(Command::Retire(it)) => return work::run(cli, Request::Retire(&it.target), &it.confirm, screen),
+        Some(Command::Shutdown(it)) => return work::run(cli, Request::Shutdown, it, screen),
+        Some(Command::Resume(it)) => return work::run(cli, Request::Resume(&it.reboot), &it.confirm, screen),
+        Some(Command::Abort(it)) => return work::run(cli, Request::Abort, it, screen),
         Some(Command::Guard(flags)) => return guard::run(cli, flags, screen),
         Some(Command::Capture(flags)) => return capture::run(cli, flags, screen),
         Some(Command::Serve(flags)) => return serve::run(cli, flags, screen),

@@ -7,7 +7,7 @@
 pub mod course;
 mod data;
 mod deployment;
-mod estimate;
+pub(crate) mod estimate;
 pub mod line;
 mod nodes;
 pub mod picture;

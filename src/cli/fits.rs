@@ -76,7 +76,9 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
     }
     // A plan can be made for a bundle as well; a comparison names what it diagnoses.
     let plans = matches!(&cli.command, Some(Command::Fix(fix)) if fix.action.is_none());
-    let opens = plans || matches!(cli.command, Some(Command::Serve(_) | Command::Why { .. } | Command::Trace { .. }));
+    let opens = plans
+        || cli.is_planned_work()
+        || matches!(cli.command, Some(Command::Serve(_) | Command::Why { .. } | Command::Trace { .. }));
     let compares = matches!(&cli.command, Some(Command::Diff(_)));
     let publishes = matches!(cli.command, Some(Command::Publish(_) | Command::Watch(_)));
     let compared = |flag: &str| compares && !["--example", "--wait"].contains(&flag);

@@ -2,7 +2,7 @@
 
 mod all;
 mod answers;
-mod ask;
+pub(super) mod ask;
 mod full_osds;
 mod guided;
 mod listing;

@@ -13,7 +13,7 @@ mod working;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::time::Instant;
 
 use self::change::{Change, change};
@@ -141,6 +141,29 @@ pub(crate) async fn rejection(live: &Live, plan: &super::Plan) -> Option<String>
     change(live, &first.act, true).await.err()
 }
 
+/// Makes one change of planned work. The error ends the run; `Some` is a reason to try again later.
+pub(crate) async fn attempt(live: &Live, cluster: &Cluster, act: &Act) -> Result<Option<String>, String> {
+    if let Some(harm) = harm(&live.fresh(), cluster, act).await {
+        return match act {
+            Act::Evict { object } => {
+                Ok(Some(format!("{}: delete the pod {}/{} yourself", harm.english(), object.namespace, object.name)))
+            }
+            _ => Err(harm.english()),
+        };
+    }
+    if let Act::Ceph { words, .. } = act {
+        return match live.fresh().change_ceph(&cluster.ns, &Vec::from_iter(words.iter().map(String::as_str))).await {
+            Ok(()) => Ok(None),
+            Err(why @ (Why::Timeout | Why::Unreachable(_))) => Ok(Some(why.to_string())),
+            Err(why) => Err(why.to_string()),
+        };
+    }
+    Ok(match change(live, act, false).await? {
+        Change::Made | Change::Already => None,
+        Change::Withheld(why) => Some(why),
+    })
+}
+
 /// Among the consequences of a plan that is only a part of a fix. No check has this id, so no release calls it verified.
 pub(crate) const LATER_STEPS: &str = "the steps that follow this plan";
 
@@ -179,8 +202,7 @@ impl Applying<'_> {
             // The journal is the other's to write.
             return Ok(Ended::Refused { step: self.from, why: format!("another process applies {} now", self.id) });
         };
-        let is_over = |lease: &Value| lease::is_dead(lease, self.live.now(), journal, self.id);
-        let mut lease = match Lease::take(self.live, self.cluster, (&self.begun.user, self.id), &is_over).await {
+        let mut lease = match Lease::take_once(self.live, self.cluster, (&self.begun.user, self.id), journal).await {
             Ok(lease) => lease,
             Err(why) => return self.end(Ended::Refused { step: self.from, why }).await,
         };

@@ -40,7 +40,12 @@ impl Object {
 
     /// The kind, if this version of the tool knows it.
     pub fn known(&self) -> Option<Kind> {
-        kinds::ALL.iter().chain(kinds::ON_DEMAND).find(|kind| kind.resource() == self.resource).copied()
+        kinds::ALL
+            .iter()
+            .chain(kinds::ON_DEMAND)
+            .chain([&kinds::STATEFUL_SET])
+            .find(|kind| kind.resource() == self.resource)
+            .copied()
     }
 
     /// `-n rook-ceph `, or nothing for cluster-scoped kinds.

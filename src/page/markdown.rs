@@ -32,7 +32,7 @@ pub(super) fn add(page: &mut String, first: &[(Ink, &str)], ink: Ink, text: &str
     }
 }
 
-/// Text of the cluster as text: nothing in it becomes a link, a picture, a mention, a table or a tag.
+/// Text of the cluster as text: nothing in it becomes a link with another text, a picture, a mention, a table or a tag.
 pub(crate) fn plain(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for c in text.chars() {

@@ -8,11 +8,11 @@ use super::deployment::{operator, status};
 use super::stage::{DAEMONS_OF, OPERATOR, Stage, State, told};
 use super::{Journey, Trip};
 use crate::cluster::rook::images::DAEMONS;
-use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use rookdoctor_engine::degraded::upgrade::Upgrade;
 
 pub fn trip(facts: &Facts<'_>) -> Result<Trip, Gap> {
     let (object, upgrade) = match both(facts.ceph_cluster(), Upgrade::read(facts)) {

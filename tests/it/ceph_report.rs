@@ -17,7 +17,7 @@ fn diagnose(edit: impl FnOnce(&mut Value)) -> (Option<i32>, String) {
 fn a_healthy_report_takes_a_few_lines() {
     let (exit, screen) = diagnose(|_| {});
     assert!(
-        exit == Some(3) && screen.contains("HEALTH_OK · mon 3/3 · osd 3/3 up") && screen.lines().count() < 10,
+        exit == Some(3) && screen.contains("HEALTH_OK · mon 3/3 · osd 3/3 up") && screen.lines().count() < 12,
         "{screen}"
     );
 }

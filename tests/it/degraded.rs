@@ -37,7 +37,11 @@ fn pg_states_count_without_a_health_code() {
     ] {
         let states = json!([{"state_name": state, "count": 1}, {"state_name": "active+clean", "count": 144}]);
         let report = report(answering("status", json!({"/pgmap/pgs_by_state": states})));
-        assert_eq!((report.exit_code, report.vital_signs().contains("PGs clean")), (exit_code, is_clean), "{state}");
+        assert_eq!(
+            (report.exit_code, report.vitals.as_ref().unwrap().unclean_pgs_percent == Some(0)),
+            (exit_code, is_clean),
+            "{state}"
+        );
         assert_eq!(report.root_causes, [""; 0], "{state}");
     }
 }
@@ -118,7 +122,10 @@ fn drain_stops_the_preflight_of_other_nodes_only() {
 #[test]
 fn without_exec_the_pods_show_what_rook_has_not_seen_yet() {
     let ran = Fixture::serve(capture("upgrade-mon-stopped-before-probe")).run("--no-exec");
-    assert!(ran.code == Some(1) && ran.says("not safe to take down a node: mon."), "{ran:?}");
+    assert!(
+        ran.code == Some(1) && ran.says("mon.a has no Ready pod") && ran.says("not safe to take down a node"),
+        "{ran:?}"
+    );
     assert_eq!(Fixture::of(HEALTHY).run("--no-exec").code, Some(0));
 }
 

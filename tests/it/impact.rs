@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::cli::{run, stdout};
-use crate::fixes::{Fixture, capture};
+use crate::fixes::{Fixture, after, capture};
 use crate::support;
 
 pub fn path(capture: &str) -> String {
@@ -64,6 +64,25 @@ fn full_osds_block_writes_although_the_pgs_are_clean() {
 }
 
 #[test]
+fn a_frozen_osd_or_a_cut_off_gateway_is_not_taken_to_serve() {
+    let it = impact("osd-frozen-behind-gateway");
+    assert!(io_of(&it, "s3") != "continues" && it["replicas"]["count"] == 2, "{it}");
+    assert_ne!(io_of(&impact("node-with-gateway-cut-off"), "s3"), "continues");
+    assert!(screen("worn-disk-slows-writes", &[]).contains("an OSD is slow"));
+}
+
+#[test]
+fn damaged_replicas_are_not_counted() {
+    for (state, continues) in [("active+recovery_unfound+degraded", false), ("active+clean+inconsistent", true)] {
+        let states = json!({"/pgmap/pgs_by_state": [{"state_name": state, "count": 1}, {"state_name": "active+clean", "count": 144}]});
+        let tree =
+            after(crate::fixes::tree("healthy-classic-podnet"), json!([{"answer": {"to": "status", "set": states}}]));
+        let it = Fixture::serve(tree).run("-o json").json()["impact"].take();
+        assert!((it["io"] == "continues") == continues && it["replicas"].is_null() && it["margin"].is_null(), "{it}");
+    }
+}
+
+#[test]
 fn stale_pgs_are_unknown() {
     let it = impact("firewall-osd-ports");
     assert!(it["io"] != "continues" && it["replicas"].is_null() && it["margin"].is_null(), "{it}");
@@ -115,7 +134,7 @@ fn next_says_when_fix_cannot_act() {
 #[test]
 fn a_remedy_warns_only_of_buckets_that_have_a_policy() {
     let warns = |attrs: Option<Value>| {
-        let mut tree = capture("cephconfig-cluster-network");
+        let mut tree = capture("mon-count-5");
         let pods = tree.file("namespaces/rook-ceph/core/pods.yaml").unwrap().objects().unwrap();
         let mut names = pods.iter().map(|it| it["metadata"]["name"].as_str().unwrap().to_owned());
         let gateway = names.find(|it| it.starts_with("rook-ceph-rgw-")).unwrap();

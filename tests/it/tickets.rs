@@ -21,6 +21,11 @@ fn alerts_of_a_webhook_lead_to_their_cause() {
     );
     assert_eq!(output.status.code(), Some(1));
 
+    let foreign = directory.path().join("foreign.json");
+    std::fs::write(&foreign, json!([alert]).to_string().replace("rook-ceph", "other-ceph")).unwrap();
+    let output = run(&["why", "-f", foreign.to_str().unwrap(), "--example", "mon-down-one"]);
+    assert!(output.status.code() == Some(64) && stderr(&output).contains("other-ceph"), "{output:?}");
+
     let pasted = run(&["--bundle", file.to_str().unwrap()]);
     assert!((stdout(&pasted) + &stderr(&pasted)).contains("why -f"), "{pasted:?}");
 }

@@ -12,7 +12,7 @@ pub mod reverted;
 use serde_json::Value;
 
 pub use self::preconditions::holds;
-pub use self::reconcile::operator_can_start;
+pub use self::reconcile::{may_delete_data, operator_can_start};
 use crate::action::Replaced;
 use crate::action::{self, CephShell, Movement, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy, Text};

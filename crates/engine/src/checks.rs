@@ -107,6 +107,7 @@ pub static ALL: &[&Check] = &[
     &opr::resource_forgotten::CHECK,
     &opr::reference_dangling::CHECK,
     &opr::ceph_option_unknown::CHECK,
+    &opr::planned_work_open::CHECK,
     &mon::quorum_lost::CHECK,
     &mon::mon_out_of_quorum::CHECK,
     &mon::mons_start_slowly::CHECK,

@@ -11,7 +11,7 @@ pub(crate) mod known;
 pub(crate) mod kubelet_directory;
 pub(crate) mod net;
 pub(crate) mod options;
-pub(crate) mod osd_removal;
+pub mod osd_removal;
 pub mod pool_users;
 pub(crate) mod records;
 pub(crate) mod recovery;

@@ -3,24 +3,25 @@
 //! If Ceph's answers are missing, the checks named here are unknown.
 
 mod pods;
+pub mod upgrade;
 mod work;
 
 use std::collections::BTreeSet;
 
+use self::upgrade::Upgrade;
 use crate::check::outcome::{Outcome, Placed};
 use crate::check::{Check, Place, Text};
 use crate::checks::ceph::{health_code, pgs_damaged, pgs_degraded, pgs_unavailable};
 use crate::checks::ceph::{mds_down, mgr_down, rgw_down};
 use crate::checks::ext::provider_needs;
 use crate::checks::mon::mon_out_of_quorum;
-use crate::checks::opr::reconcile_stalled;
+use crate::checks::opr::{planned_work_open, reconcile_stalled};
 use crate::checks::osd::{osd_down, osd_missing, osd_phantom};
-use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::Fact;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::{PgState, Status};
 use crate::status::{Phase, reconcile};
-use crate::{plural, say};
+use crate::{planned, plural, say};
 
 pub use work::Work;
 
@@ -57,10 +58,12 @@ pub enum Kind {
     RgwDown,
     /// The operator may stop the next daemon at any moment.
     Rollout,
+    /// `drain`, `retire` or `shutdown` is not finished.
+    Planned,
 }
 
 impl Kind {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::MonDown,
         Self::OsdDown,
         Self::PgsInactive,
@@ -70,6 +73,7 @@ impl Kind {
         Self::MdsDown,
         Self::RgwDown,
         Self::Rollout,
+        Self::Planned,
     ];
 
     /// The check that `--only` and `--skip` select it by.
@@ -85,6 +89,7 @@ impl Kind {
             Self::MdsDown => &mds_down::CHECK,
             Self::RgwDown => &rgw_down::CHECK,
             Self::Rollout => &reconcile_stalled::CHECK,
+            Self::Planned => &planned_work_open::CHECK,
         }
     }
 
@@ -99,6 +104,7 @@ impl Kind {
             Self::MdsDown => say!("an active MDS"),
             Self::RgwDown => say!("a Ready RGW pod"),
             Self::Rollout => say!("the end of the reconcile"),
+            Self::Planned => say!("`kubectl rookdoctor resume` or `abort`"),
         }
     }
 
@@ -111,7 +117,7 @@ impl Kind {
             Self::PgsDegraded => &["PG_DEGRADED"],
             Self::MgrDown => &["MGR_DOWN"],
             Self::MdsDown => &["MDS_ALL_DOWN", "FS_DEGRADED"],
-            Self::RgwDown | Self::Rollout => &[],
+            Self::RgwDown | Self::Rollout | Self::Planned => &[],
         }
     }
 }
@@ -151,6 +157,10 @@ pub(crate) fn degraded(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
 
 /// Ceph's answers are read at different moments, so one that shows the state is enough.
 fn of_kind(facts: &Facts<'_>, kind: Kind) -> Vec<Degradation> {
+    if kind == Kind::Planned {
+        let open = planned::Status::read(facts).ok().flatten();
+        return Vec::from_iter(open.map(|_| Degradation { kind, daemon: None, summary: say!("planned work is open") }));
+    }
     let named = daemons(facts, kind).unwrap_or_default();
     if !named.is_empty() {
         return named;
@@ -206,7 +216,7 @@ fn counted(status: &Status, kind: Kind) -> Option<Text> {
         Kind::PgsDegraded => {
             plural!(pgs(|it| it.has_any(&["degraded", "undersized"]))?, "1 PG is degraded", "{} PGs are degraded")
         }
-        Kind::MgrDown | Kind::MdsDown | Kind::RgwDown | Kind::Rollout => return None,
+        Kind::MgrDown | Kind::MdsDown | Kind::RgwDown | Kind::Rollout | Kind::Planned => return None,
     })
 }
 

@@ -10,6 +10,7 @@ pub mod decisions;
 mod explain;
 mod hosts;
 pub mod owners;
+mod planned;
 mod rank;
 mod rounds;
 
@@ -298,6 +299,7 @@ fn conclude(
     link(facts, &mut findings, &outcomes, &analyses);
     explain::roots(facts, &mut findings, &mut analyses, baseline);
     let mut findings = alike::incidents(findings, &keys, &analyses, scope.apart);
+    planned::demote(facts, &mut findings, |findings| impact(facts, checks, findings));
     present(facts, &mut findings, &outcomes, scope, operator_version.as_deref());
     let impact = impact(facts, checks, &findings).filter(|_| !scope.as_written);
     let roots = rank::rank(&mut findings, impact.as_ref());

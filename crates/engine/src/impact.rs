@@ -19,12 +19,14 @@ use serde::Serialize;
 pub use self::clients::Failure;
 use self::margin::{Margin, Space};
 use self::placement::{Placement, Replicas};
-use self::services::Service;
+use self::services::{Kind, Service};
 use crate::check::outcome::Placed;
-use crate::check::{Check, Severity, Text};
+use crate::check::{Check, Place, Severity, Text};
 use crate::checks::ceph::pgs_unavailable;
+use crate::checks::net::network_path_broken;
 use crate::checks::node::daemon_unresponsive;
 use crate::facts::{Fact, Facts, Gap, both, optional};
+use crate::say;
 use crate::state::State;
 
 /// Each part is `None` where it is not known.
@@ -118,9 +120,17 @@ fn read(facts: &Facts<'_>, findings: &[Placed]) -> Result<Option<Impact>, Gap> {
     if let Some(placement) = &mut placement {
         placement.silent.extend(frozen.filter(|id| placement.tree.osds().any(|it| it.id == *id && !it.is_down())));
     }
-    let services = services::read(facts, placement.as_ref(), findings)?;
+    let mut services = services::read(facts, placement.as_ref(), findings)?;
+    let broken = findings
+        .iter()
+        .filter(|it| it.check == &network_path_broken::CHECK && it.finding.severity == Severity::Critical);
+    let cut_off = BTreeSet::from_iter(broken.flat_map(|it| &it.finding.at).filter_map(Place::as_node));
+    for store in services.iter_mut().filter(|it| it.kind == Kind::S3 && it.outage.is_none() && !it.nodes.is_empty()) {
+        let is_cut_off = store.nodes.iter().all(|it| cut_off.contains(it.as_str()));
+        store.outage = is_cut_off.then(|| Outage::new(Io::Unknown, State::Service, say!("its gateways are cut off")));
+    }
     let failures = clients::failures(findings, &services);
-    let placement = placement.filter(|it| it.is_current);
+    let placement = placement.filter(|it| it.is_current && !facts.ceph_status().is_ok_and(pgs::are_damaged));
     let margin = placement.as_ref().map(|it| Margin::read(facts, it, &services)).transpose()?.flatten();
     let replicas = placement.as_ref().and_then(Placement::worst);
     Ok((!services.is_empty()).then(|| Impact { services, failures, replicas, margin, space: space.flatten() }))

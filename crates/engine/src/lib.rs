@@ -10,6 +10,7 @@
 //! - `reads`: independent reads, of which some may fail.
 //! - `movement`: where data goes after a change, and whether it fits.
 //! - [`cluster`]: views of the operator, Ceph's daemons, the CSI drivers, the nodes and the networks.
+//! - [`planned`]: planned work that is open.
 //! - `spec_diffs`: the edits of Rook's resources that the operator has logged.
 //! - `references`: what names what, and the names that resolve to nothing.
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
@@ -58,6 +59,7 @@ pub mod lookup;
 mod movement;
 pub mod obstacles;
 pub mod overview;
+pub mod planned;
 pub mod reading;
 mod reads;
 pub mod references;

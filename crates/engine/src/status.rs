@@ -19,7 +19,8 @@ pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
 use jiff::{SignedDuration, Timestamp};
 pub(crate) use pods::started_at;
-pub(crate) use resources::{READY, only_fails_over, reconcile};
+pub use resources::reconcile;
+pub(crate) use resources::{READY, only_fails_over};
 pub(crate) use volumes::{is_expanding, pvc_events};
 pub(crate) use waits::{Obstacle, PVC_PROTECTION};
 

@@ -119,6 +119,19 @@ fn answer<T>(
 ) -> Result<T, Failed> {
     let namespaces = Vec::from_iter(diagnoses.iter().filter_map(|it| Some(it.cluster.as_ref()?.ns.as_str())));
     let notified = metrics.iter().flat_map(|it| &it.alerts).filter(|it| it.starts_at.is_some());
+    // Those of nodes and volumes have the namespace of their exporter.
+    let is_foreign = |it: &&Sample| {
+        let (name, ns) = (it.label("alertname"), it.label("namespace"));
+        name.starts_with("Ceph") && !name.starts_with("CephNode") && !ns.is_empty() && !namespaces.contains(&ns)
+    };
+    if let Some(alert) =
+        notified.clone().find(is_foreign).filter(|_| cli.source.namespace.is_none() && !namespaces.is_empty())
+    {
+        let ns = sentence(alert.label("namespace"));
+        return Err(Failed::usage(anyhow::anyhow!(
+            "the alert is from the namespace {ns}, which has no CephCluster here: check the context, or choose one with -n"
+        )));
+    }
     let notified = BTreeSet::from_iter(notified.map(|it| it.label("namespace")));
     let notified = notified.first().copied().filter(|_| notified.len() == 1);
     let chosen = cli.source.namespace.as_deref().or(notified).filter(|it| namespaces.contains(it));

@@ -58,6 +58,16 @@ impl Lease {
         }
     }
 
+    /// The same for a process that does not poll, and has exclusive use of this id.
+    pub(crate) async fn take_once(
+        live: &Live,
+        cluster: &Cluster,
+        (user, id): (&str, &str),
+        journal: &Journal,
+    ) -> Result<Self, String> {
+        Self::take(live, cluster, (user, id), &|lease| is_dead(lease, live.now(), journal, id)).await
+    }
+
     /// Says that we are still at work. One that someone else has taken meanwhile is an error.
     pub async fn keep(&mut self, live: &Live) -> Result<(), String> {
         if self.renewed.elapsed() < RENEW_AFTER {
@@ -177,7 +187,7 @@ fn is_abandoned(lease: &Value, now: Timestamp) -> bool {
 
 /// A one-shot caller judges a Lease by its expiry and by what this machine knows about its holder. This process has
 /// exclusive use of this fix id, so any other holder for it is dead.
-pub(super) fn is_dead(lease: &Value, now: Timestamp, journal: &Journal, id: &str) -> bool {
+fn is_dead(lease: &Value, now: Timestamp, journal: &Journal, id: &str) -> bool {
     let is_dead = |of: &str| of == id || journal.was_killed(of);
     held_by(lease, now).is_none_or(|holder| holder.rsplit_once(WITH).is_some_and(|(_, of)| is_dead(of)))
 }

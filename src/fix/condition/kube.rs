@@ -37,6 +37,9 @@ pub(super) fn no_maintenance(facts: &Facts<'_>, counts_scaled_down: bool) -> Res
     if let deleted @ Held::No(_) = not_deleted(facts)? {
         return Ok(deleted);
     }
+    if let Some(open) = crate::planned::Status::read(facts)? {
+        return Ok(Held::No(say!("{}: `kubectl rookdoctor resume` or `abort` ends it", open.progress())));
+    }
     if object.awaits_deletion() {
         let why = say!("the CephCluster has a cleanup policy that destroys its data");
         return Ok(Held::No(say!("{}: `fix OPR006` removes it", why)));

@@ -5,7 +5,7 @@ use super::{program, run, stdout};
 #[test]
 fn the_first_screen_has_room_for_cause_and_cure() {
     for (example, cause, part, next) in [
-        ("story5-kubeovn-after-reboot", "ash-w2", "└─ ▲ replicas are missing", "kubectl rookdoctor fix OVN007"),
+        ("story5-kubeovn-after-reboot", "ash-w2", "worst case 2 of 3 replicas", "kubectl rookdoctor fix OVN007"),
         (
             "story7-mon-down-one",
             "agate-3 is cordoned",

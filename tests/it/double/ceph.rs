@@ -46,7 +46,8 @@ impl Doubled {
             ["osd", "ok-to-stop", ..] | ["crash", "archive", _] | ["crash", "archive-all"] => true,
             ["osd", "set" | "unset", _] | ["osd", "set-group" | "unset-group", _, _, ..] => false,
             ["osd", "pool", "application", "enable" | "disable", _, _] | ["mgr", "fail"] | ["mgr", "fail", _] => false,
-            ["osd", "set-full-ratio", _] => false,
+            ["osd", "set-full-ratio", _] | ["osd", "crush", "reweight", _, _] | ["osd", "crush", "rm", _] => false,
+            ["osd", "purge", _] => true,
             _ => return None,
         };
         // Without a quorum this hangs as everything else does.
@@ -102,10 +103,43 @@ fn change(changed: &mut Changed<'_>, ns: &str, words: &[&str], sure: bool) -> Sa
             changed.edit_ceph(ns, "osd dump", |dump| dump["full_ratio"] = ratio.parse::<f64>().unwrap().into());
             Ok(String::new())
         }
+        ["osd", "crush", "reweight", osd, weight] => {
+            edit_crush(changed, ns, |nodes| {
+                let own = nodes.iter_mut().filter(|it| it["name"] == osd);
+                own.for_each(|it| it["crush_weight"] = weight.parse::<f64>().unwrap().into());
+            });
+            Ok(String::new())
+        }
+        ["osd", "crush", "rm", name] | ["osd", "purge", name] => remove(changed, ns, name),
         ["mgr", "fail", ref who @ ..] => fail_mgr(changed, ns, who.first().copied()),
         ["crash", "archive", id] => archive(changed, ns, Some(id)),
         _ => archive(changed, ns, None),
     }
+}
+
+fn edit_crush(changed: &mut Changed<'_>, ns: &str, edit: impl Fn(&mut Vec<Value>)) {
+    for command in ["osd tree", "osd df tree"] {
+        changed.edit_ceph(ns, command, |tree| edit(tree["nodes"].as_array_mut().unwrap()));
+    }
+}
+
+/// An OSD that is down and has no weight, or a bucket without children.
+fn remove(changed: &mut Changed<'_>, ns: &str, name: &str) -> Said {
+    let tree = changed.ceph(ns, "osd tree").unwrap_or_default();
+    let Some(node) = array(&tree["nodes"]).find(|it| it["name"] == name) else { return Ok(String::new()) };
+    if node["status"] == "up" || node["crush_weight"].as_f64() > Some(0.0) || array(&node["children"]).next().is_some()
+    {
+        return error((EBUSY, "EBUSY"), &format!("{name} is in use"));
+    }
+    edit_crush(changed, ns, |nodes| {
+        nodes.retain(|it| it["id"] != node["id"]);
+        nodes
+            .iter_mut()
+            .filter_map(|it| it.get_mut("children")?.as_array_mut())
+            .for_each(|all| all.retain(|it| *it != node["id"]));
+    });
+    changed.edit_ceph(ns, "osd dump", |dump| dump["osds"].as_array_mut().unwrap().retain(|it| it["osd"] != node["id"]));
+    Ok(String::new())
 }
 
 fn set_flag(changed: &mut Changed<'_>, ns: &str, flag: &str, on: bool) -> Said {

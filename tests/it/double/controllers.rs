@@ -202,6 +202,27 @@ impl Changed<'_> {
         }
     }
 
+    /// Moves the pods that ReplicaSets have made here to a node that they select and that is not cordoned, or else to none.
+    pub fn schedule(&mut self, ns: &str) {
+        let nodes = self.all("", "nodes");
+        let is_new = |pod: &Value| pod["metadata"]["uid"].as_str().is_some_and(|it| it.starts_with("d0b1e000"));
+        for mut pod in self
+            .all_where(ns, "pods", |pod| is_new(pod) && controller(pod).is_some_and(|(kind, _)| kind == "ReplicaSet"))
+        {
+            let is_selected = |node: &&Value| {
+                let mut wanted = pod["spec"]["nodeSelector"].as_object().into_iter().flatten();
+                node["spec"]["unschedulable"] != true
+                    && wanted.all(|(key, value)| node["metadata"]["labels"][key] == *value)
+            };
+            let fit = Vec::from_iter(nodes.iter().filter(is_selected).map(name_of));
+            let now = pod["spec"]["nodeName"].as_str();
+            if !now.map_or(fit.is_empty(), |it| fit.contains(&it)) {
+                pod["spec"]["nodeName"] = fit.first().copied().into();
+                self.put(&self.spot(ns, "pods", name_of(&pod)), pod.clone());
+            }
+        }
+    }
+
     /// The first node that is ready and schedulable.
     fn node_with_room(&self) -> Option<String> {
         let nodes = self.all("", "nodes");

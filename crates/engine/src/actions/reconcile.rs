@@ -41,7 +41,7 @@ pub(super) fn mons_are_known(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
 }
 
 /// Rook blocks the deletion of most of these while they hold data, but not of all: an erasure coded pool has no images.
-fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
+pub fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
     let ns = Some(facts.cluster()?.ns.as_str());
     macro_rules! any_deleted {
         ($($view:ty),*) => {

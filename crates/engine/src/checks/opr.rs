@@ -12,6 +12,7 @@ pub mod operator_config_ignored;
 pub mod operator_crashing;
 pub mod operator_down;
 pub mod operator_rights_or_crds_stale;
+pub mod planned_work_open;
 pub mod reconcile_failing;
 pub mod reconcile_stalled;
 pub mod reference_dangling;

@@ -7,4 +7,3 @@ pub(crate) mod installation;
 pub mod operator;
 pub(crate) mod revisions;
 pub(crate) mod rollout;
-pub mod upgrade;

@@ -3,10 +3,12 @@
 use super::commands::ceph_command;
 use super::recovery::plugin;
 use crate::action::Movement;
+use crate::check::Text;
 use crate::cluster::ceph::crush::room_on;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::movement::forecast;
 use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
+use crate::say;
 use crate::shell::{Command, quoted};
 
 /// OSDs whose removal nothing that was read speaks against.
@@ -63,6 +65,25 @@ impl<'s> Removal<'s> {
     }
 }
 
+/// Why the other OSDs cannot take the data of these over.
+pub fn obstacle(facts: &Facts<'_>, ids: &[i64]) -> Result<Option<Text>, Gap> {
+    let movements = Vec::from_iter(ids.iter().map(|id| Movement::Remove(id.to_string())));
+    let (((tree, pools), rules), forecast) =
+        both(both(both(facts.osd_tree(), facts.pools()), facts.crush_rules()), forecast(facts, &movements))?;
+    let of_pool = |pool: &Pool| match stays_undersized(pool, rules, tree, ids) {
+        Some(false) => None,
+        Some(true) => Some(say!(
+            "too few failure domains would be left for the {} replicas of pool {}: first add OSDs elsewhere",
+            pool.size,
+            pool.pool_name
+        )),
+        None => Some(say!("the CRUSH rule of pool {} is not understood", pool.pool_name)),
+    };
+    let unknown = || forecast.fits().is_none().then(|| say!("it is unknown whether the data fits on the other OSDs"));
+    // The pool of the mgr comes first, and says least.
+    Ok(pools.iter().rev().find_map(of_pool).or_else(|| forecast.obstacle()).or_else(unknown))
+}
+
 /// Whether the removal leaves too few failure domains for a pool. `None` if its rule is not known or not understood.
 fn stays_undersized(pool: &Pool, rules: &[CrushRule], tree: &OsdTree, removed: &[i64]) -> Option<bool> {
     let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
@@ -95,7 +116,7 @@ fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {
 }
 
 /// BlueStore repeats its label at these offsets. A block is erased only if it holds this OSD's uuid.
-pub(crate) fn erase_labels(device: &str, uuid: &str) -> String {
+pub fn erase_labels(device: &str, uuid: &str) -> String {
     let (device, block) = (quoted(device), "$((gib * 262144))");
     format!(
         "for gib in 0 1 10 100 1000; do if dd if={device} bs=4k count=1 skip={block} 2>/dev/null | grep -qa {uuid}; then dd if=/dev/zero of={device} bs=4k count=1 seek={block} conv=fsync,notrunc; fi; done"

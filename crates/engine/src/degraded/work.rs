@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::upgrade::Upgrade;
 use super::{Degradation, Kind};
 use crate::check::outcome::Placed;
 use crate::check::{Place, Text};
 use crate::cluster::node::budgets::{covers, pods_on, tight};
 use crate::cluster::node::maintenance::{cordoned_at, in_maintenance};
-use crate::cluster::rook::upgrade::Upgrade;
 use crate::facts::Facts;
 use crate::facts::tables::PodRow;
 use crate::lang::listed;
@@ -43,7 +43,8 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
     let is_down = degradations.iter().any(|it| matches!(it.kind, Kind::MonDown | Kind::OsdDown));
     let is_of_pgs =
         degradations.iter().any(|it| matches!(it.kind, Kind::PgsDegraded | Kind::PgsInactive | Kind::PgsInconsistent));
-    let work = drain(facts, &nodes)
+    let work = planned(facts)
+        .or_else(|| drain(facts, &nodes))
         .or_else(|| boot(facts, &nodes, findings))
         .or_else(|| install(facts, true))
         .or_else(|| upgrade(facts))
@@ -57,6 +58,11 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
 /// The work that shows while nothing is degraded.
 pub(super) fn without_degradation(facts: &Facts<'_>) -> Work {
     install(facts, false).or_else(|| upgrade(facts)).unwrap_or_default()
+}
+
+fn planned(facts: &Facts<'_>) -> Option<Work> {
+    let status = crate::planned::Status::read(facts).ok()??;
+    Some(Work { summary: Some(status.progress()), since: Some(status.started_at), waits_for: None })
 }
 
 /// A CephCluster is Ready before its OSDs are up, and before its filesystems and object stores exist.

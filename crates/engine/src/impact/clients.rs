@@ -14,6 +14,7 @@ use crate::checks::csi::{
     volume_stuck_attached, volume_unusable,
 };
 use crate::checks::net::{host_off_public_network, network_path_broken};
+use crate::checks::node::daemon_unresponsive;
 use crate::cluster::names::some_of;
 use crate::lang::Words;
 use crate::say;
@@ -64,5 +65,13 @@ pub(super) fn failures(findings: &[Placed], services: &[Service]) -> Vec<Failure
         let summary = if is_of_nodes { say!("{} on {}", words(), some_of(nodes, 3)) } else { words() };
         Some(Failure { summary, is_of_io: *is_of_io })
     };
-    FAILURES.iter().filter_map(failure).collect()
+    let is_slow = |it: &Placed| {
+        it.check == &daemon_unresponsive::CHECK
+            && it.finding.severity == Severity::Warning
+            && it.finding.at.iter().any(|it| it.as_daemon("osd").is_some())
+    };
+    let is_said = services.iter().any(|it| it.io() >= Io::Stalls);
+    let slow =
+        (findings.iter().any(is_slow) && !is_said).then(|| Failure { summary: say!("an OSD is slow"), is_of_io: true });
+    FAILURES.iter().filter_map(failure).chain(slow).collect()
 }

@@ -13,6 +13,14 @@ use crate::state::State;
 /// These end by themselves, as a rule within seconds.
 const PASSING: [&str; 6] = ["peering", "activating", "creating", "premerge", "laggy", "wait"];
 
+const UNFOUND: [&str; 2] = ["recovery_unfound", "backfill_unfound"];
+
+/// Whether some replicas are wrong or missing, although their OSDs are up.
+pub(super) fn are_damaged(status: &Status) -> bool {
+    status.health.checks.contains_key("OBJECT_UNFOUND")
+        || status.pgmap.pgs_by_state.iter().any(|it| it.has_any(&UNFOUND) || it.has_any(&["inconsistent"]))
+}
+
 /// What Ceph says of its pools. A muted health check counts too.
 pub(super) struct Pools<'p, 's> {
     pub status: &'s Status,
@@ -24,9 +32,16 @@ impl Pools<'_, '_> {
     /// The worst for these pools; without any, for the whole cluster.
     pub fn outage(&self, pools: &[&Pool]) -> Option<Outage> {
         Outage::worst(
-            [self.of_osds(), self.inactive(pools), self.full(pools), self.slow(), self.unreported(pools)]
-                .into_iter()
-                .flatten(),
+            [
+                self.of_osds(),
+                self.inactive(pools),
+                self.full(pools),
+                self.unfound(pools),
+                self.slow(),
+                self.unreported(pools),
+            ]
+            .into_iter()
+            .flatten(),
         )
     }
 
@@ -64,6 +79,27 @@ impl Pools<'_, '_> {
             }
             () => None,
         }
+    }
+
+    /// Requests for such an object wait, although its PG is active.
+    fn unfound(&self, pools: &[&Pool]) -> Option<Outage> {
+        let (states, has_others) = self.states(pools);
+        let io = match () {
+            () if states.iter().any(|it| it.has_any(&UNFOUND)) => {
+                if has_others {
+                    Io::Unknown
+                } else {
+                    Io::Blocked
+                }
+            }
+            () if self.message("OBJECT_UNFOUND").is_some()
+                && !self.status.pgmap.pgs_by_state.iter().any(|it| it.has_any(&UNFOUND)) =>
+            {
+                Io::Unknown
+            }
+            () => return None,
+        };
+        Some(Outage::new(io, State::Data, say!("some objects are unfound")))
     }
 
     fn slow(&self) -> Option<Outage> {
@@ -119,12 +155,12 @@ impl Pools<'_, '_> {
         Some(Outage::new(Io::Unknown, State::Data, because))
     }
 
-    /// The silent OSDs, if these pools cannot do without them.
+    /// The silent OSDs, if these pools have replicas there: writes wait for them until Ceph marks them down.
     fn silent(&self, pools: &[&Pool]) -> Option<&BTreeSet<i64>> {
         let placement = self.placement.filter(|it| !it.silent.is_empty())?;
-        let stops = |pool: &&Pool| {
-            placement.effect(pool, &placement.silent).flatten() > Some(super::placement::Effect::Redundancy)
+        let is_hit = |pool: &&Pool| {
+            placement.effect(pool, &placement.silent).flatten() >= Some(super::placement::Effect::Redundancy)
         };
-        pools.iter().any(stops).then_some(&placement.silent)
+        pools.iter().any(is_hit).then_some(&placement.silent)
     }
 }

@@ -228,6 +228,17 @@ impl<'s> Placement<'s> {
         node.map_or_else(|| bucket(self.tree, osd, kind), |it| Bucket::Named(it))
     }
 
+    /// The widest failure domain of this node that the rules of all pools keep replicas out of: a zone, a rack, or the node itself.
+    pub fn failure_domain(&self, node: &str) -> String {
+        let outer = BTreeSet::from_iter(
+            self.of_users().map(|it| it.domains.first().copied().filter(|_| it.domains.len() == 1)),
+        );
+        let kind = outer.first().copied().flatten().filter(|it| outer.len() == 1 && ![HOST, OSD].contains(it));
+        let osd = self.osds_on(&[node.to_owned()]).pop_first();
+        kind.zip(osd)
+            .map_or_else(|| format!("{HOST} {node}"), |(kind, osd)| format!("{kind} {}", self.domain(osd, kind)))
+    }
+
     /// The OSDs of these nodes, running or not.
     pub fn osds_on(&self, nodes: &[String]) -> BTreeSet<i64> {
         let is_here = |osd: &i64| match self.nodes.get(osd) {
@@ -278,7 +289,7 @@ impl<'s> Placement<'s> {
         let mut all = Vec::new();
         for PoolPlacement { pool, sets, .. } in self.of_users() {
             all.extend(sets.as_ref()?.iter().map(|set| Replicas {
-                count: set.left(&BTreeSet::new()),
+                count: set.left(&self.silent),
                 size: pool.size,
                 min_size: pool.min_size,
                 erasure_coded: !pool.erasure_code_profile.is_empty(),

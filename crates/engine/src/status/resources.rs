@@ -64,7 +64,7 @@ fn reconcile_error(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Option
 
 /// The progress of the CephCluster's reconcile. Its phase is no help: the health check sets it to Ready every minute. That check can
 /// also restore a Progressing condition that the reconcile has removed, so the operator's log decides.
-pub(crate) fn reconcile(facts: &Facts<'_>) -> Result<Status, Gap> {
+pub fn reconcile(facts: &Facts<'_>) -> Result<Status, Gap> {
     let (cluster, log) = (facts.ceph_cluster()?, optional(operator_log(facts))?.flatten());
     let end = format!("{RECONCILE_ENDS} in namespace \"{}\"", cluster.metadata.namespace);
     let is_end = |text: &str| {

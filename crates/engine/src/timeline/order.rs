@@ -245,10 +245,18 @@ mod tests {
         let root = |since| [placed(&node_not_ready::CHECK, "w1", since)];
         assert_eq!(first(story(), &root(Some(99)), &[0]).as_deref(), Some("first"));
         assert_eq!(first(story(), &root(Some(103)), &[0]).as_deref(), Some("second"));
-        assert_eq!(first(story(), &root(None), &[0]).as_deref(), Some("old"), "within half a day");
+        assert_eq!(first(story(), &root(None), &[0]), None, "without a start, only its own evidence counts");
+        let quoted = || {
+            Vec::from_iter(
+                story()
+                    .into_iter()
+                    .map(|it| Moment { finding: it.places.contains(&Place::node("w1")).then_some(0), ..it }),
+            )
+        };
+        assert_eq!(first(quoted(), &root(None), &[0]).as_deref(), Some("old"), "within half a day");
         assert_eq!(first(story(), &[placed(&node_not_ready::CHECK, "w3", None)], &[0]), None);
         assert_eq!(first(story(), &[], &[]), None, "a healthy cluster has no trouble");
-        let mut late = story();
+        let mut late = quoted();
         late[0].at = at(-800);
         assert_eq!(first(late, &root(None), &[0]).as_deref(), Some("first"), "before a long pause");
     }
@@ -262,10 +270,10 @@ mod tests {
     }
 
     #[test]
-    fn a_root_without_a_mark_leaves_it_to_the_next() {
+    fn a_root_without_a_mark_does_not_get_that_of_the_next() {
         let findings = [placed(&node_not_ready::CHECK, "w9", Some(0)), placed(&osd_down::CHECK, "w1", Some(0))];
         let story = vec![moment(5, "of the second").bad(true).at(on("w1"))];
-        assert_eq!(first(story, &findings, &[0, 1]).as_deref(), Some("of the second"));
+        assert_eq!(first(story, &findings, &[0, 1]), None);
     }
 
     #[test]

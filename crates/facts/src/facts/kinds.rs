@@ -239,6 +239,9 @@ pub const UNCHECKED: &[Kind] = &[
     untyped("", "v1", "limitranges", "LimitRange", true),
 ];
 
+/// Only `shutdown` reads it.
+pub const STATEFUL_SET: Kind = untyped("apps", "v1", "statefulsets", "StatefulSet", true);
+
 const fn untyped(
     group: &'static str,
     version: &'static str,

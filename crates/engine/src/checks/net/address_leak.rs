@@ -108,8 +108,14 @@ pub fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Resul
                 "a node is not Ready: pods that are gone from the API may still be running there",
             )));
         }
-        let used = in_ceph(facts)?;
-        gone.iter_mut().for_each(|all| all.retain(|it| !used.contains(&it.address)));
+        let (used, mgr_pods) = both(in_ceph(facts), facts.mgr_pods())?;
+        // The status has no address of a mgr.
+        let mgrs = &facts.ceph_status()?.mgrmap;
+        let has_lost_mgr = mgrs.num_standbys as usize + usize::from(mgrs.available)
+            > mgr_pods.iter().filter(|it| it.status == "Running").count();
+        let may_run =
+            |it: &Record<'_>| has_lost_mgr && it.pod().is_some_and(|(_, name)| name.starts_with("rook-ceph-mgr-"));
+        gone.iter_mut().for_each(|all| all.retain(|it| !used.contains(&it.address) && !may_run(it)));
     }
     Ok(Ok(books.into_iter().zip(gone).collect()))
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::images::{DAEMONS, tag};
 use crate::checks::img::rook_versions_mixed::{LABEL, expected};
+use crate::cluster::rook::images::{DAEMONS, tag};
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Deployment;
