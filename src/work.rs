@@ -67,6 +67,8 @@ pub(crate) struct Proposal {
     pub outline: Vec<Text>,
     pub steps: Vec<Step>,
     pub notes: Vec<Text>,
+    /// The commands of a step that was handed to a person.
+    pub instructions: Vec<String>,
     /// What must be accepted by name.
     pub risks: Vec<(Risk, Text)>,
     /// Why it cannot end well.
@@ -99,6 +101,7 @@ impl Proposal {
             outline: Vec::new(),
             steps: Vec::new(),
             notes: Vec::new(),
+            instructions: Vec::new(),
             risks: Vec::new(),
             refusals: Vec::new(),
         }

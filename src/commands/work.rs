@@ -220,7 +220,7 @@ impl<'s> Session<'s> {
         );
         let instructions =
             work.steps.get(work.done).filter(|_| is_handed_over).map(|it| it.task.instructions(&self.cluster.ns));
-        plan.notes.extend(instructions.into_iter().flatten().map(|it| say!("{}", it)));
+        plan.instructions = instructions.unwrap_or_default();
         if work.cluster_uid != self.id.uid {
             plan.refusals.push(say!(
                 "it was begun on an earlier CephCluster: check its steps by hand, and delete the ConfigMap {}",

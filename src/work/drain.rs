@@ -84,11 +84,17 @@ pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposa
         say!("uncordon it, wait for its OSDs, its mon and its CSI drivers, and restore both settings"),
     ];
     plan.notes.push(say!("evicted pods lose their emptyDir volumes"));
-    for (rows, prefix) in [(facts.mds_pods()?, "rook-ceph-mds-"), (facts.rgw_pods()?, "rook-ceph-rgw-")] {
+    let services = [
+        (facts.mds_pods()?, "rook-ceph-mds-", "CephFilesystem"),
+        (facts.rgw_pods()?, "rook-ceph-rgw-", "CephObjectStore"),
+    ];
+    for (rows, prefix, kind) in services {
         let is_in_one =
             |on: &BTreeSet<&str>| batches.iter().any(|batch| on.iter().all(|node| batch.iter().any(|it| it == node)));
         let alone = serving(facts, rows, prefix).into_iter().filter(|(_, on)| is_in_one(on));
-        plan.notes.extend(alone.map(|(name, _)| say!("{} is down until its daemons run on another node", name)));
+        plan.notes.extend(
+            alone.map(|(name, _)| say!("{} is down until its daemons run on another node", format!("{kind} {name}"))),
+        );
     }
     Ok(plan)
 }

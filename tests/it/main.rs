@@ -102,6 +102,7 @@ mod waiting;
 mod watch;
 mod why;
 mod why_alert;
+mod work;
 mod workloads;
 
 /// As the program has it.

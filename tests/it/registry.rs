@@ -200,13 +200,14 @@ fn gaps_are_not_swallowed() {
 #[test]
 fn only_apply_and_publish_write() {
     let writes = ["Write::", "change_ceph("];
-    // The last five write only objects of their own.
+    // The last six write only objects of their own.
     let places = [
         "src/fix/apply",
         "crates/kube/src/live/write.rs",
         "src/publish/event.rs",
         "src/publish/store.rs",
         "src/guard/book.rs",
+        "src/work/store.rs",
         "src/probe/pods.rs",
         "src/probe/storage/run.rs",
     ];

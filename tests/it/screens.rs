@@ -26,7 +26,9 @@ fn screen_fits_a_small_terminal_and_its_headline_two_rows() {
     const BOLD: &str = "\x1b[1m";
     let mut wrong = Vec::new();
     for (_, screen) in screens(Lang::English).chain(screens(Lang::Chinese)) {
-        let headline = 1 + screen.lines().skip(1).take_while(|it| it.starts_with(&format!("  {BOLD}"))).count();
+        let begins = |line: &str, text: &str| line.starts_with(&format!("  {BOLD}{text}"));
+        let goes_on = |line: &&str| begins(line, "") && !["Impact\x1b", "影响\x1b"].iter().any(|it| begins(line, it));
+        let headline = 1 + screen.lines().skip(1).take_while(goes_on).count();
         let screen = strip_str(&screen).to_string();
         let rows: usize = screen.lines().map(|line| display_width(line).div_ceil(80).max(1)).sum();
         wrong.extend((rows > 24 || headline > 2).then_some(screen));

@@ -55,7 +55,7 @@ fn a_post_mortem_has_detection_and_recovery_in_any_order() {
             .output()
             .unwrap()
     };
-    let captures = ["mon-store-corrupt-healed", "mon-store-corrupt"];
+    let captures = ["rgw-saturated-by-backup-healed", "rgw-saturated-by-backup"];
     let document: Value = serde_json::from_slice(&postmortem(captures, "json").stdout).unwrap();
     let at = |nth: usize| &document["captures"][nth]["observedAt"];
     assert!(at(0).as_str() < at(1).as_str() && document["captures"][1]["name"].as_str().unwrap().contains("healed"));

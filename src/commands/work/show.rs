@@ -78,8 +78,11 @@ impl Session<'_> {
         if self.cli.output.output != Format::Human {
             return Ok(());
         }
-        let context =
-            Context { severity: Severity::Info, ..Context::of_summary(&plan.does, self.screen.width, self.lang) };
+        let context = Context {
+            severity: Severity::Info,
+            namespace: self.cluster.ns.clone(),
+            ..Context::of_summary(&plan.does, self.screen.width, self.lang)
+        };
         let (mut dialog, is_verbose) = (Dialog::new(&context, false), self.cli.output.verbose);
         let all = plan.steps.iter().map(|it| {
             it.guard.as_ref().map_or(it.task.text(), |guard| say!("{}, only if {}", it.task.text(), guard.text()))
@@ -95,7 +98,9 @@ impl Session<'_> {
             &plan.refusals[..if is_verbose { plan.refusals.len() } else { plan.refusals.len().min(REFUSALS) }],
         );
         dialog.space();
-        Ok(self.screen.show(&dialog.finish())?)
+        let mut page = Page::new(self.screen.width);
+        plan.instructions.iter().for_each(|it| page.line("  ", Ink::Command, it));
+        Ok(self.screen.show(&(dialog.finish() + &page.finish()))?)
     }
 
     pub(super) fn print(&self, outcome: &Outcome, plan: Option<&Proposal>) -> Result<Exit, Failed> {
@@ -150,7 +155,7 @@ impl Session<'_> {
                 .unwrap_or_default();
             let lines = [
                 say!("to continue: {}", format!("kubectl rookdoctor resume{flag}")),
-                say!("to undo: {}", format!("kubectl rookdoctor abort{flag}")),
+                say!("to abandon: {}", format!("kubectl rookdoctor abort{flag}")),
             ];
             lines.iter().for_each(|it| page.line("", Ink::Plain, &it.told(self.lang)));
         }

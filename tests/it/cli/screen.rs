@@ -25,7 +25,8 @@ fn the_first_screen_has_room_for_cause_and_cure() {
         let rows: usize = page.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
         assert!(rows <= 23, "{rows} rows:\n{page}");
         assert!(page.lines().take(2).collect::<String>().contains(cause), "{page}");
-        assert!(page.contains(part) && page.contains(&format!("\nNext  {next}")), "{page}");
+        let label = if example == "story4c-quorum-lost" { "Next (by hand)" } else { "Next" };
+        assert!(page.contains(part) && page.contains(&format!("\n{label}  {next}")), "{page}");
     }
 }
 

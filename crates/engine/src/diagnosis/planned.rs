@@ -8,8 +8,9 @@ use crate::facts::{Facts, kinds};
 use crate::impact::{Impact, Io};
 use crate::planned::{Paused, Status};
 use crate::say;
+use crate::state::State;
 
-fn explains(paused: &Paused, Placed { check, finding, .. }: &Placed) -> bool {
+fn explains(paused: &Paused, placed @ Placed { check, finding, .. }: &Placed) -> bool {
     let Finding { objects, at, severity, .. } = finding;
     let is_stopped = objects.iter().any(|it| {
         it.kind == kinds::DEPLOYMENT.kind && paused.workloads.contains(&format!("{}/{}", it.namespace, it.name))
@@ -17,7 +18,9 @@ fn explains(paused: &Paused, Placed { check, finding, .. }: &Placed) -> bool {
     let daemons =
         Vec::from_iter(at.iter().filter_map(|it| if let Place::Daemon(name) = it { Some(name) } else { None }));
     let nodes = Vec::from_iter(at.iter().filter_map(Place::as_node));
+    let has_no_mons = paused.io && paused.workloads.iter().any(|it| it.contains("/rook-ceph-mon-"));
     is_stopped
+        || (has_no_mons && placed.state() == State::Quorum)
         || (paused.checks.contains(check.code) && *severity < Severity::Critical)
         || (!daemons.is_empty() && daemons.iter().all(|it| paused.daemons.contains(*it)))
         || (!nodes.is_empty() && nodes.iter().all(|it| paused.nodes.contains(*it)))

@@ -83,6 +83,8 @@ pub(super) fn rank(findings: &mut [Placed], impact: Option<&Impact>) -> Vec<usiz
 fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>, impact: Option<&Impact>) -> impl Ord + use<> {
     let placed = &findings[at];
     let worst = below.iter().chain([&at]).map(|&at| findings[at].finding.severity).max();
+    // An outage whose cause is not known may follow from another root cause.
+    let impact = impact.filter(|_| placed.finding.explanation.confidence == Confidence::High);
     (
         !is_cleanup_policy(placed.check, &placed.finding),
         below.iter().chain([&at]).map(|&at| loss(&findings[at], impact)).min(),

@@ -44,7 +44,7 @@ check! {
     "NET015" "address-leak" Net,
     needs: [
         Discovery, CephClusters, NetworkAttachments, IpPools, Nodes, OsdDump, FsDump, QuorumStatus, PodTables, Objects,
-        NodeEvents, CephStatus,
+        NodeEvents, CephStatus, MgrPods,
     ],
     breaks: Returned,
     cures: ReleaseAddresses,
