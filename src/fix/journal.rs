@@ -16,6 +16,9 @@ use crate::fix::goal::Goal;
 use crate::lang::Text;
 use crate::say;
 
+/// How the id of a run of planned work begins.
+pub(crate) const WORK: &str = "work-";
+
 const SCHEMA: u32 = 1;
 
 /// The file of all fixes of this user.
@@ -262,7 +265,10 @@ impl Journal {
     /// Whether a fix of this journal was being applied by a process that ended without a word.
     pub fn was_killed(&self, id: &str) -> bool {
         let is_ours = self.history().is_ok_and(|history| history.runs.iter().any(|run| run.id == id));
-        is_ours && running::was_killed(&self.running(), id)
+        // Planned work keeps its steps in the cluster, and comes here only when it ends.
+        let is_work =
+            id.strip_prefix(WORK).is_some_and(|it| it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-'));
+        (is_ours || is_work) && running::was_killed(&self.running(), id)
     }
 
     /// Whether another process applies this fix now.

@@ -14,7 +14,7 @@ use crate::exit::Failed;
 use crate::facts::live::{Live, Permission};
 use crate::facts::{Cluster, Kind, Source, kinds};
 use crate::fix::apply::{Lease, permissions};
-use crate::fix::journal::{Begun, Ended, Journal, What};
+use crate::fix::journal::{Begun, Ended, Journal, WORK, What};
 use crate::fix::{Plan, Risk};
 use crate::lang::Text;
 use crate::page::{Ink, Page};
@@ -70,7 +70,7 @@ pub(super) async fn apply(
 ) -> Result<Outcome, Failed> {
     let refused = |why: String| Ok(Outcome::new(State::Refused, say!("nothing was changed: {}", why)));
     let (journal, cluster) = (Journal::of_user()?, &session.cluster);
-    let id = format!("{}-{:x}", live.now().strftime("%Y%m%dT%H%M%SZ"), std::process::id());
+    let id = format!("{WORK}{}-{:x}", live.now().strftime("%Y%m%dT%H%M%SZ"), std::process::id());
     let _running = journal.run(&id)?;
     let mut lease = match Lease::take_once(live, cluster, (user, &id), &journal).await {
         Ok(lease) => lease,

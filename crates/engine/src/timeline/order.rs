@@ -136,12 +136,12 @@ impl<'d> Trouble<'d> {
     fn is_bad(&self, moment: &Moment) -> bool {
         let is_of_guilty = moment.about.as_ref().is_some_and(|about| self.guilty.contains(about));
         let is_own = match (moment.finding, self.since) {
-            (Some(_), _) => true,
-            (None, _) if moment.may_begin => {
+            (Some(_), _) if moment.bad => true,
+            _ if moment.may_begin => {
                 return self.has(moment) && (is_of_guilty || (moment.kind == MarkKind::Boot && self.since.is_some()));
             }
             // Without a start, whatever once went wrong there would count.
-            (None, None) => false,
+            (Some(_), _) | (None, None) => false,
             // Much happens on a node that has nothing to do with its daemons.
             (None, Some(_)) => {
                 self.guilty.iter().any(|it| it.kind == "Node")
