@@ -101,7 +101,9 @@ fn arguments(command: &str) -> Option<&'static str> {
         "diagnose" | "fix" | "preflight" => Some(""),
         "why" => Some("cephcluster/rook-ceph -n rook-ceph"),
         // These pass on the diagnosis, or `check_patch`.
-        "capture" | "diff" | "guard" | "mcp" | "publish" | "watch" => None,
+        "capture" | "diff" | "guard" | "mcp" | "postmortem" | "publish" | "watch" => None,
+        // These stop where `fix` does.
+        "abort" | "drain" | "resume" | "retire" | "shutdown" => None,
         // These judge no spec.
         "checks" | "complete" | "completion" | "examples" | "explain" | "man" | "manifests" | "probe" | "rbac"
         | "schema" | "serve" | "suppress" | "top" | "trace" | "version" => None,

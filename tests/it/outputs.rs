@@ -41,6 +41,9 @@ impl Subject {
             "preflight" => &[&format!("--node {node}"), "--to ceph=19.2.3"],
             "probe" => &["", "--create --dry-run"],
             "fix" => &["", &format!("{code} --dry-run"), &format!("{code} --script")],
+            "drain" => &[&format!("{node} --dry-run")],
+            "retire" => &["osd.1 --dry-run"],
+            "shutdown" | "resume" | "abort" => &["--dry-run"],
             "guard" => &["--allow OVN007 --dry-run --after 0"],
             "capture" => &[&format!("--all -f {directory}/all.tgz"), &format!("--for-issue -f {directory}/issue.tgz")],
             "diff" => &[&format!("{directory}/all.tgz")],
@@ -49,8 +52,8 @@ impl Subject {
             "publish" => &[""],
             "explain" => &[code],
             // They read no live cluster, and `mcp` has `tools`.
-            "checks" | "complete" | "completion" | "examples" | "man" | "mcp" | "schema" | "serve" | "suppress"
-            | "version" => &[],
+            "checks" | "complete" | "completion" | "examples" | "man" | "mcp" | "postmortem" | "schema" | "serve"
+            | "suppress" | "version" => &[],
             _ => panic!("{command} is not covered"),
         };
         ways.iter().map(|it| format!("{command} {it}")).collect()

@@ -22,6 +22,7 @@ fn questions(object: &str, node: &str) -> Vec<String> {
         // Their exit status is about their own work.
         "capture" | "checks" | "complete" | "completion" | "diff" | "examples" | "explain" | "man" | "manifests"
         | "probe" | "rbac" | "schema" | "serve" | "suppress" | "top" | "version" => vec![],
+        "abort" | "drain" | "postmortem" | "resume" | "retire" | "shutdown" => vec![],
         other => panic!("say whether {other} gives a verdict"),
     };
     let cli = Cli::command();

@@ -171,7 +171,7 @@ fn known(
             continue;
         };
         let can_be_stated = survivors.is_empty() && message.means.names.iter().all(|name| words.contains_key(name));
-        analysis.rule_out(can_be_stated.then(|| RuledOut { cause: claim, because }));
+        analysis.rule_out(can_be_stated.then_some(RuledOut { cause: claim, because }));
     }
     Ok(survivors)
 }
