@@ -217,7 +217,7 @@ fn tolerance(margin: &margin::Margin, impact: &impact::Impact) -> Vec<Text> {
     if let Some((last, others)) = margin.critical_hosts.split_last() {
         let hosts = match others.len() {
             0 => say!("{}", last),
-            ..NAMED => say!("{} or {}", others.join(", "), last),
+            1..NAMED => say!("{} or {}", others.join(", "), last),
             count => say!("any of {} hosts", count + 1),
         };
         let is_all = impact.services.iter().all(|it| margin.stops.contains(&it.kind));
