@@ -42,7 +42,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("history", &["fix history", "fix history -o json"]),
     ("undo", &["fix undo 2f7a"]),
     ("finish", &["fix finish 2f7a"]),
-    ("drain", &["drain worker-1", "drain -l storage=ceph --reboot-command 'ssh $NODE sudo reboot'"]),
+    ("drain", &["drain worker-1", "drain -l storage=ceph --reboot-command ./reboot.sh"]),
     ("retire", &["retire osd.3 --dry-run", "retire node/worker-4"]),
     ("shutdown", &["shutdown --dry-run", "shutdown"]),
     ("resume", &["resume", "resume --yes --timeout 1h"]),
