@@ -284,6 +284,9 @@ pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invo
     if let Some(Command::Fix(fix)) = &mut cli.command {
         fix.has_timeout = !is_default;
     }
+    if let Some(Command::Preflight(preflight)) = &mut cli.command {
+        preflight.has_timeout = !is_default;
+    }
     if cli.choice.wait && is_default {
         cli.source.timeout = WAIT_TIME;
     }

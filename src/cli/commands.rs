@@ -82,6 +82,9 @@ pub struct Preflight {
     /// Version to upgrade to: rook=VERSION, ceph=VERSION or ceph=IMAGE; may be given once for each
     #[arg(long, value_name = "PRODUCT=RELEASE", conflicts_with = "manifests")]
     pub to: Vec<To>,
+    /// Whether `--timeout` was given, and so also limits the reading of files.
+    #[arg(skip)]
+    pub has_timeout: bool,
 }
 
 /// Flags of `probe`. With none, it tests from existing pods and creates nothing.

@@ -75,7 +75,7 @@ fn report(path: &Path) -> Result<Option<Vec<SeenReport>>, Failed> {
     let failed = |error: io::Error| Failed::unseen(anyhow::anyhow!("cannot read {name}: {error}"));
     let mut bytes = Vec::new();
     if path == Path::new(STDIN) {
-        io::stdin().take(REPORT_BYTES).read_to_end(&mut bytes).map_err(failed)?;
+        io::stdin().take(REPORT_BYTES + 1).read_to_end(&mut bytes).map_err(failed)?;
     } else {
         if !fs::metadata(path).map_err(failed)?.is_file() {
             return Ok(None);
@@ -89,6 +89,12 @@ fn report(path: &Path) -> Result<Option<Vec<SeenReport>>, Failed> {
         }
         bytes.extend_from_slice(&start[..read]);
         file.take(REPORT_BYTES).read_to_end(&mut bytes).map_err(failed)?;
+    }
+    if bytes.len() as u64 > REPORT_BYTES {
+        return Err(Failed::unseen(anyhow::anyhow!(
+            "{name} is not read: a report may have {} MiB",
+            REPORT_BYTES >> 20
+        )));
     }
     let wrong = |why: String| {
         let hint = "Name a bundle, or what `kubectl rookdoctor -o json` printed";

@@ -1,5 +1,6 @@
 //! `fix`: from a finding to a plan, and with the user's word to a changed cluster.
 
+mod alike;
 mod all;
 mod answers;
 pub(super) mod ask;
@@ -23,6 +24,7 @@ use std::time::{Duration, Instant};
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use self::alike::Shape;
 use self::answers::{Assigned, accepted};
 pub(super) use self::ask::answer;
 use self::guided::{Guided, guide};
@@ -345,12 +347,37 @@ fn curable<'d>(diagnosis: &'d Diagnosis, placed: &'d Placed) -> &'d Placed {
 async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Placed)>) -> Result<Exit, Failed> {
     let mut ended = Exit::Healthy;
     let answers = session.assign(flags, &wanted.iter().map(|(_, placed)| *placed).collect::<Vec<_>>());
-    for (diagnosis, placed) in wanted {
-        match one(session, flags, diagnosis, placed, answers.of(placed)).await? {
-            Went::Fixed => {}
-            Went::ByHand if flags.dry_run.is_some() => {}
-            Went::ByHand => ended = Exit::FixNotApplied,
-            stopped => return Ok(stopped.exit()),
+    let (mut groups, is_many) = (Vec::<(Option<Shape>, Vec<_>)>::new(), wanted.len() > alike::FEW);
+    for found @ (_, placed) in wanted {
+        let shape = if is_many { Shape::of(session, flags, found, &answers.of(placed)).await? } else { None };
+        let shape = shape.filter(|it| is_preview(session, flags) || it.is_confirmed_at_once());
+        match groups.iter_mut().find(|(other, _)| shape.is_some() && *other == shape) {
+            Some((_, group)) => group.push(found),
+            None => groups.push((shape, vec![found])),
+        }
+    }
+    let unattended = Fix { yes: true, ..flags.clone() };
+    for (_, group) in groups {
+        let others = Vec::from_iter(group.iter().skip(1).map(|(_, placed)| *placed));
+        for (at, (diagnosis, placed)) in group.into_iter().enumerate() {
+            if at == 1 && is_preview(session, flags) {
+                alike::show(session, &others)?;
+                break;
+            }
+            if at == 1 && !alike::are_confirmed(session, &others).await? {
+                return Ok(Exit::FixNotApplied);
+            }
+            match one(session, if at == 0 { flags } else { &unattended }, diagnosis, placed, answers.of(placed)).await?
+            {
+                Went::Fixed => {}
+                Went::ByHand if flags.dry_run.is_some() => {}
+                // Only a plan that has helped is offered for the others.
+                Went::ByHand if at == 0 && !others.is_empty() && !is_preview(session, flags) => {
+                    return Ok(Exit::FixNotApplied);
+                }
+                Went::ByHand => ended = Exit::FixNotApplied,
+                stopped => return Ok(stopped.exit()),
+            }
         }
     }
     Ok(ended)

@@ -21,15 +21,16 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
     if let Some(path) = &cli.output.output_file {
         has_directory(path).map_err(Failed::usage)?;
     }
-    let scope = scope(&cli.source);
+    let mut scope = scope(&cli.source);
+    let deadline = Instant::now().checked_add(scope.timeout).filter(|_| flags.has_timeout);
     let namespace = cli.source.namespace.clone().unwrap_or_else(|| "default".to_owned());
     let has_files = !flags.filename.is_empty() || !flags.kustomize.is_empty();
     let files = match has_files {
-        true => {
-            files::read_with(&flags.filename, &flags.kustomize, flags.recursive, &namespace).map_err(Failed::usage)?
-        }
+        true => files::read_with(&flags.filename, &flags.kustomize, flags.recursive, &namespace, deadline)
+            .map_err(Failed::usage)?,
         false => Files::default(),
     };
+    scope.timeout = deadline.map_or(scope.timeout, |it| it.saturating_duration_since(Instant::now()));
     let is_install = flags.node.is_empty() && !has_files && flags.to.is_empty();
     let (nodes, aim) = (flags.node.clone(), Aim::of(&flags.to));
     let target = if flags.alone { None } else { Some(target(cli)?) };

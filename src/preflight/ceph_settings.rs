@@ -18,6 +18,7 @@ pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
         if answer.reasons.iter().all(|it| it.spot != Some(cluster.spot(IMAGE))) {
             answer.reasons.extend(ceph.and_then(|ceph| unsupported(cluster, ceph, rook?)));
         }
+        answer.reasons.extend(address_family(files, cluster));
         for pointer in cluster.matching("/spec/cephConfig/*/*") {
             let name = pointer.rsplit('/').next().unwrap_or_default().replace("~1", "/");
             let summary = match unlisted(&name, ceph).filter(|_| !is_open(&name)) {
@@ -40,6 +41,30 @@ pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
             answer.reasons.push(Reason::at(cluster, &pointer, summary).of_check(&ceph_option_unknown::CHECK));
         }
     }
+}
+
+/// A daemon binds only the family of `ipFamily`, and exits if its network has no such range.
+fn address_family(files: &Files, cluster: &Manifest) -> Option<Reason> {
+    let network = &cluster.object["spec"]["network"];
+    let family = network["ipFamily"].as_str().filter(|it| !it.is_empty());
+    let pointer =
+        ["public", "cluster"].map(|it| format!("/spec/network/addressRanges/{it}")).into_iter().find(|it| {
+            let is_other = |range: &Manifest| {
+                let range = range.text_at("");
+                !is_open(range) && range.contains('/') && range.contains(':') != (family == Some("IPv6"))
+            };
+            let ranges = cluster.items(it);
+            !ranges.is_empty() && ranges.iter().all(is_other)
+        })?;
+    let sets_binding = |it: &Manifest| it.object.to_string().replace([' ', '-'], "_").contains("ms_bind_ipv");
+    let is_open =
+        network["dualStack"] == true || family.map_or_else(|| files.manifests.iter().any(sets_binding), is_open);
+    let summary = say!(
+        "the daemons bind only {} (spec.network.ipFamily), and {} has no such range: they find no address",
+        family.unwrap_or("IPv4"),
+        pointer[1..].replace('/', ".")
+    );
+    (!is_open).then(|| Reason::at(cluster, &pointer, summary))
 }
 
 /// `supportedVersions` in Rook's `pkg/operator/ceph/version/version.go`.

@@ -129,7 +129,7 @@ fn ignored(values: &Manifest, chart: Chart, section: &str, key: &str, known: &'s
         warning
     } else if let Some(near) = words(known).find(|it| is_typo_of(key, it)) {
         at(say!("the chart has no value {}, so Helm ignores it: did you mean {}?", path, near))
-    } else if let Some(home) = home(chart, section, key) {
+    } else if let Some(home) = home(chart, section, key).filter(|_| !is_section_of_operator(values, chart, &pointer)) {
         let home = if home.is_empty() { say!("at the top level") } else { say!("under {}", dotted(home)) };
         at(say!("{} belongs {}; here Helm ignores it", path, home))
     } else if let Some(other) = [Chart::Cluster, Chart::Operator, Chart::Drivers].into_iter().find(has) {
@@ -137,6 +137,17 @@ fn ignored(values: &Manifest, chart: Chart, section: &str, key: &str, known: &'s
     } else {
         Reason { severity: Severity::Info, ..at(say!("no known version of the chart has the value {}", path)) }
     }
+}
+
+/// The CephCluster and the operator's chart both have `csi`, with other keys in it.
+fn is_section_of_operator(values: &Manifest, chart: Chart, pointer: &str) -> bool {
+    let mut keys = values.object.pointer(pointer).and_then(|it| it.as_object()).into_iter().flat_map(|it| it.keys());
+    let spec = rook_fields::schema("ceph.rook.io", "CephCluster");
+    let is_field = |key: &str| {
+        spec.as_ref()
+            .is_some_and(|it| it.pointer(&format!("/properties/spec/properties{pointer}/properties/{key}")).is_some())
+    };
+    chart == Chart::Cluster && keys.any(|key| has_key(Chart::Operator, pointer, key) && !is_field(key))
 }
 
 /// The section above or below this one that has the key, as after a wrong indent; or `cephClusterSpec`.

@@ -5,6 +5,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Instant;
 
 use serde_json::Value;
 
@@ -12,19 +13,21 @@ use super::drivers_chart::Driver;
 pub use super::manifest::{Manifest, Spot};
 use super::pin::Pin;
 use super::sync::{self, Input};
-use super::{Reason, flux, kustomize, releases, yaml_lines};
+use super::{Reason, flux, kustomize, pasted, releases, yaml_lines};
 use crate::check::Text;
 use crate::decode::decoded;
 use crate::lang::listed;
-use crate::say;
+use crate::{say, yaml};
 
 /// A manifest is written by people; Rook's CRDs are the largest, with 1 MiB.
-const AT_MOST: u64 = 16 << 20;
+pub(crate) const AT_MOST: u64 = 16 << 20;
 
 /// The input that was read, and the parts skipped.
 #[derive(Debug, Default)]
 pub struct Files {
     pub manifests: Vec<Manifest>,
+    /// The position of the CephCluster of each namespace among them.
+    clusters: BTreeMap<String, usize>,
     /// Notes on what was skipped and cannot hide a fault.
     pub left: Vec<Text>,
     /// What was skipped and may hide a fault: the answer is then never "yes".
@@ -47,11 +50,18 @@ pub struct Files {
 
 /// Reads files, the files of directories, and `-` for standard input. Objects without a namespace get this one.
 pub fn read(paths: &[PathBuf], namespace: &str) -> anyhow::Result<Files> {
-    read_with(paths, &[], false, namespace)
+    read_with(paths, &[], false, namespace, None)
 }
 
 /// The same with `-k` and `-R`. A kustomization in a directory given with `-f` is built too: its patches are not objects.
-pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, namespace: &str) -> anyhow::Result<Files> {
+/// What is left at the deadline counts as unread.
+pub fn read_with(
+    paths: &[PathBuf],
+    kustomized: &[PathBuf],
+    recursive: bool,
+    namespace: &str,
+    deadline: Option<Instant>,
+) -> anyhow::Result<Files> {
     let (mut named, mut found, mut below) = (Vec::new(), Vec::new(), Vec::new());
     for directory in kustomized {
         let missing =
@@ -71,12 +81,19 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     }
     let mut files = Files::default();
     let all = || named.iter().chain(&found);
-    let (mut inputs, used) = kustomize::build_all(all().filter(|path| kustomize::is_kustomization(path)), &mut files);
+    let (mut inputs, used) =
+        kustomize::build_all(all().filter(|path| kustomize::is_kustomization(path)), &mut files, deadline);
     let is_unused = |path: &&PathBuf| !path.canonicalize().is_ok_and(|path| used.contains(&path));
-    for path in named.iter().filter(is_unused) {
-        inputs.push(Input::new(path, files.load(path)?));
+    let mut late = 0;
+    let mut is_in_time = |_: &&PathBuf| {
+        let is_late = deadline.is_some_and(|it| Instant::now() > it);
+        late += usize::from(is_late);
+        !is_late
+    };
+    for path in named.iter().filter(is_unused).filter(&mut is_in_time) {
+        inputs.push(Input::new(path, files.load_named(path)?));
     }
-    for path in found.iter().filter(is_unused) {
+    for path in found.iter().filter(is_unused).filter(&mut is_in_time) {
         match files.load(path) {
             Ok(loaded) => inputs.push(Input::new(path, loaded)),
             // Other files in a directory may have a syntax of their own, or variables that are replaced first.
@@ -86,6 +103,7 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
             Err(error) => files.unread.push(say!("not read: {}", error.to_string())),
         }
     }
+    files.unread.extend((late > 0).then(|| say!("{} files were not read within --timeout", late)));
     let skipped = below.iter().filter(is_unused).filter_map(|path| path.parent());
     let skipped: BTreeSet<String> = skipped.map(|path| path.display().to_string()).collect();
     if !skipped.is_empty() {
@@ -169,7 +187,7 @@ impl Files {
 
     /// The CephCluster of a namespace.
     pub(super) fn cluster_in(&self, ns: &str) -> Option<&Manifest> {
-        self.of_kind("CephCluster").find(|it| it.namespace() == ns)
+        self.manifests.get(*self.clusters.get(ns)?)
     }
 
     /// Records a file that cannot be applied.
@@ -184,8 +202,26 @@ impl Files {
         self.parse(&name, &text(path).map_err(|error| anyhow::anyhow!("cannot read {name}: {error}"))?)
     }
 
+    /// The same for a file that the user has named, which may be a part of a ticket or a page.
+    fn load_named(&mut self, path: &Path) -> anyhow::Result<Vec<Manifest>> {
+        let name = path.display().to_string();
+        let text = text(path).map_err(|error| anyhow::anyhow!("cannot read {name}: {error}"))?;
+        let Some(yaml) = pasted::in_fences(&text) else { return self.parse(&name, &text) };
+        self.left
+            .push(say!("{} is Markdown: its code blocks were checked, and kubectl does not read it as it is", name));
+        self.parse(&name, &yaml)
+    }
+
     fn parse(&mut self, file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
+        if let Some(line) = pasted::no_break_space(text) {
+            anyhow::bail!(
+                "{file}:{line} has a no-break space (U+00A0), which YAML does not take for a space: replace it"
+            );
+        }
         let parsed = yaml_lines::parse(text).map_err(|error| {
+            if let serde_saphyr::Error::Budget { .. } = *error {
+                return anyhow::anyhow!("{file} is over a limit ({}): {error}", yaml::LIMITS);
+            }
             let hint = if is_template(text) { "; if it is a template, render it first (helm template)" } else { "" };
             anyhow::anyhow!("{file} is not valid YAML: {error}{hint}")
         })?;
@@ -248,6 +284,9 @@ impl Files {
         let is_namespaced = manifest.known().is_some_and(|kind| kind.namespaced);
         if let Some(Value::Object(metadata)) = manifest.object.get_mut("metadata").filter(|_| is_namespaced) {
             metadata.entry("namespace").or_insert_with(|| namespace.into());
+        }
+        if manifest.kind() == "CephCluster" {
+            self.clusters.entry(manifest.namespace().to_owned()).or_insert(self.manifests.len());
         }
         self.manifests.push(manifest);
     }

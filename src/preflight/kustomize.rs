@@ -5,10 +5,12 @@ mod kubectl;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 use regex::Regex;
 use serde_json::{Value, json};
 
+use self::kubectl::Failure;
 use super::Reason;
 use super::files::{self, Files, Manifest, Spot};
 use super::sync::Input;
@@ -34,19 +36,20 @@ pub(super) fn file_in(directory: &Path) -> Option<PathBuf> {
 pub(super) fn build_all<'p>(
     paths: impl Iterator<Item = &'p PathBuf>,
     files: &mut Files,
+    deadline: Option<Instant>,
 ) -> (Vec<Input>, BTreeSet<PathBuf>) {
     let build = |path: &PathBuf| {
         let (mut build, mut objects) = (Build::default(), Vec::new());
         build.kustomization(path, &mut objects);
         (path.clone(), build, objects)
     };
-    let mut builds: Vec<_> = paths.map(build).collect();
+    let mut builds: Vec<_> = paths.take_while(|_| deadline.is_none_or(|it| Instant::now() < it)).map(build).collect();
     // One that includes another uses more files.
     builds.sort_by_key(|(_, build, _)| std::cmp::Reverse(build.used.len()));
     let (mut all, mut used) = (Vec::new(), BTreeSet::new());
     for (path, mut build, objects) in builds {
         if !used.contains(&path.canonicalize().unwrap_or_default()) {
-            let mut input = Input::new(&path, build.exact(&path, objects));
+            let mut input = Input::new(&path, build.exact(&path, objects, deadline));
             input.has_name_reference = build.has_name_reference;
             all.push(input);
             files.reasons.extend(build.files.reasons);
@@ -78,11 +81,14 @@ struct Build {
 
 impl Build {
     /// The objects of kubectl, if it can build them.
-    fn exact(&mut self, path: &Path, own: Vec<Manifest>) -> Vec<Manifest> {
+    fn exact(&mut self, path: &Path, own: Vec<Manifest>, deadline: Option<Instant>) -> Vec<Manifest> {
         let spot = Spot { file: path.display().to_string(), line: 1 };
-        match (!self.is_external && self.files.unread.is_empty()).then(|| kubectl::build(path)).flatten() {
+        match (!self.is_external && self.files.unread.is_empty()).then(|| kubectl::build(path, deadline)).flatten() {
             Some(Ok(objects)) => return objects.into_iter().map(|it| kubectl::located(it, &own, &spot)).collect(),
-            Some(Err(error)) => {
+            Some(Err(Failure::TimedOut)) => {
+                self.files.unread.push(say!("`kubectl kustomize` did not end in time: raise --timeout"));
+            }
+            Some(Err(Failure::Refused(error))) => {
                 let kustomization = Manifest::generated(Value::Null, spot);
                 self.files.reasons.push(Reason::at(&kustomization, "", say!("kubectl kustomize fails: {}", error)));
             }

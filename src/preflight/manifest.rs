@@ -113,7 +113,8 @@ impl Manifest {
     /// A field with all that is below it.
     pub(super) fn part(&self, pointer: &str) -> Option<Self> {
         let object = self.object.pointer(pointer).filter(|value| !value.is_null())?.clone();
-        let below = self.spots.iter().filter_map(|(at, spot)| {
+        let below = self.spots.range(format!("{pointer}/")..).take_while(|(at, _)| at.starts_with(pointer));
+        let below = below.map_while(|(at, spot)| {
             let rest = at.strip_prefix(pointer).filter(|rest| rest.starts_with('/'))?;
             Some((rest.to_owned(), spot.clone()))
         });

@@ -9,7 +9,7 @@ use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
 use super::{
     About, Answer, Reason, alone, bump, ceph_settings, constraints, crush_roots, destructive, device_selection,
-    drivers_chart, gateway_ports, planned, references, storage_class,
+    drivers_chart, gateway_ports, planned, pool_options, references, storage_class,
 };
 use crate::check::{Check, Finding, Severity};
 use crate::checks::{csi, img, mon, net, node, opr, osd};
@@ -89,6 +89,7 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     let rook = with.iter().find_map(|diagnosis| diagnosis.operator_version.as_deref());
     let rook = files.rook.as_deref().or(rook);
     answer.reasons.extend(files.manifests.iter().flat_map(alone::faults));
+    answer.reasons.extend(files.manifests.iter().flat_map(pool_options::faults));
     answer.reasons.extend(storage_class::faults(files));
     answer.reasons.extend(drivers_chart::unserved(files));
     answer.reasons.extend(crush_roots::overlap(files));
@@ -202,9 +203,14 @@ async fn network_alone(nad: &Manifest, files: &Files, holes: &[Hole], scope: &Sc
     let found = diagnose(&laid, &checks, &scope, &|_, _| {}).await;
     let is_for_ceph = ["ceph", "rook", "storage"].iter().any(|word| selector.contains(word));
     let judged = findings(&found).filter(|(_, (_, finding))| !holes.iter().any(|hole| hole.bears(finding)));
+    let is_rejected = serde_json::from_value(nad.object.clone()).is_ok_and(|it| net::nad_invalid::is_rejected(&it));
     let reasons = judged.map(|(_, (check, finding))| {
         let reason = reason(check, finding, files);
-        let severity = if is_for_ceph || check == &net::nad_invalid::CHECK { reason.severity } else { Severity::Info };
+        let severity = if is_for_ceph || (is_rejected && check == &net::nad_invalid::CHECK) {
+            reason.severity
+        } else {
+            Severity::Info
+        };
         Reason { severity, summary: say!("if Ceph uses this NAD: {}", reason.summary), ..reason }
     });
     reasons.collect()

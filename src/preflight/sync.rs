@@ -1,5 +1,6 @@
 //! Applies what a Flux Kustomization changes in the directory that it deploys: the namespace and inline variables.
 
+use std::collections::HashMap;
 use std::path::{Component, Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -28,9 +29,8 @@ impl Input {
     }
 
     /// Without a kustomization.yaml, Flux includes the subdirectories.
-    fn is_in(&self, directory: &Path) -> bool {
-        self.directory == directory
-            || (self.directory.starts_with(directory) && kustomize::file_in(directory).is_none())
+    fn is_in(&self, ancestor: &Path) -> bool {
+        self.directory == ancestor || kustomize::file_in(ancestor).is_none()
     }
 
     fn deployed_by(&self, flux: &Manifest) -> Vec<Manifest> {
@@ -54,13 +54,14 @@ impl Input {
 /// The documents as Flux applies them. A directory that is deployed in two ways appears twice.
 pub(super) fn deployed(inputs: &[Input], doubts: &mut Vec<Text>) -> Vec<Manifest> {
     let all = inputs.iter().flat_map(|it| &it.documents).filter(|it| it.group() == "kustomize.toolkit.fluxcd.io");
-    let syncs: Vec<(PathBuf, &Manifest)> = all.filter_map(|it| Some((directory(it)?, it))).collect();
+    let mut syncs: HashMap<PathBuf, Vec<&Manifest>> = HashMap::new();
+    all.filter_map(|it| Some((directory(it)?, it))).for_each(|(at, it)| syncs.entry(at).or_default().push(it));
     let documents = |input: &Input| {
-        let Some(nearest) = syncs.iter().map(|(directory, _)| directory).filter(|it| input.is_in(it)).max() else {
+        let Some(nearest) = input.directory.ancestors().find_map(|it| syncs.get(it).filter(|_| input.is_in(it))) else {
             return input.documents.clone();
         };
         let mut documents: Vec<Manifest> = Vec::new();
-        for (_, flux) in syncs.iter().filter(|(directory, _)| directory == nearest) {
+        for flux in nearest {
             let mut new = input.deployed_by(flux);
             doubts.extend(without_namespace(&new, flux));
             new.retain(|it| documents.iter().all(|other| other.object != it.object));

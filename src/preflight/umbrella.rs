@@ -18,11 +18,14 @@ pub(super) fn dependencies(document: &Manifest) -> Vec<(Chart, Manifest)> {
 pub(super) fn releases(documents: &[Manifest], used: &mut BTreeSet<usize>, files: &mut Files) -> Vec<Release> {
     let mut releases = Vec::new();
     for (at, umbrella) in documents.iter().enumerate() {
+        let (dependencies, spot) = (dependencies(umbrella), umbrella.spot(""));
+        if dependencies.is_empty() {
+            continue;
+        }
         let values =
             documents.iter().position(|it| is_named(it, "values.yaml") && directory(it) == directory(umbrella));
-        let (dependencies, spot) = (dependencies(umbrella), umbrella.spot(""));
         let file = Path::new(&spot.file).with_file_name("values.yaml");
-        if !dependencies.is_empty() && values.is_none() && file.metadata().is_ok_and(|it| it.len() > 0) {
+        if values.is_none() && file.metadata().is_ok_and(|it| it.len() > 0) {
             files.unread.push(say!("{}: {} is not among the files, and was not read", spot, "values.yaml"));
         }
         for (chart, dependency) in dependencies {

@@ -9,13 +9,13 @@ use super::mounts::are_unmounted;
 use super::task::{Osd, Workload, names, osd_names, workload_names};
 use crate::cluster::node::budgets::tight;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Unknown, Why, both};
+use crate::facts::{Facts, Gap, Select, Unknown, Why, both};
 use crate::fix::Condition;
 use crate::fix::condition::Held;
 use crate::impact::placement::Placement;
 use crate::impact::quorum::Quorum;
 use crate::lang::{Text, listed};
-use crate::objects::kube::{CsiNode, Deployment};
+use crate::objects::kube::{CsiNode, Deployment, Pod};
 use crate::say;
 use crate::status::{Phase, reconcile};
 use crate::watch::stage::all;
@@ -70,6 +70,10 @@ pub(crate) enum Gate {
     Removed {
         osds: Vec<Osd>,
     },
+    /// Kubernetes removes the pods of a deleted Node after about a minute. Until then they look like a fault.
+    PodsRemoved {
+        node: String,
+    },
     All {
         gates: Vec<Gate>,
     },
@@ -95,6 +99,7 @@ impl Gate {
             Self::Stopped { workloads } => say!("the pods of {} are gone", workload_names(workloads)),
             Self::Running { workloads } => say!("{} is Ready", workload_names(workloads)),
             Self::Removed { osds } => say!("the operator has reconciled without bringing {} back", of(osds)),
+            Self::PodsRemoved { node } => say!("the pods of {} are gone", node),
             Self::All { gates } => say!("{}", listed(gates.iter().map(Self::text))),
         }
     }
@@ -161,6 +166,11 @@ impl Gate {
                 Ok(Held::when(ready >= it.replicas, || say!("{} has {} of {} pods Ready", it.name, ready, it.replicas)))
             })),
             Self::Removed { osds } => removed(facts, osds),
+            Self::PodsRemoved { node } => {
+                let left = facts.list::<Pod>(None, Select::field(format!("spec.nodeName={node}")))?.first();
+                Ok(left
+                    .map_or(Held::Yes, |it| Held::No(say!("{} still exists ({})", it.metadata.name, it.status.phase))))
+            }
             Self::All { gates } => first_unmet(gates.iter().map(|it| it.judge(facts))),
         }
     }

@@ -72,6 +72,7 @@ pub(crate) fn plan(facts: &Facts<'_>, target: &Target) -> Result<Proposal, Gap> 
         plan.add_guarded(Gate::MayStop { nodes: nodes.clone() }, Task::Drain { nodes: nodes.clone() });
         plan.wait(Gate::Unmounted { nodes });
         plan.add(Task::DeleteNode { name: node.metadata.name.clone(), uid: node.metadata.uid.clone() });
+        plan.wait(Gate::PodsRemoved { node: node.metadata.name.clone() });
         plan.outline.push(say!("drain {}, and delete its Node", node.metadata.name));
         plan.risks.push((
             Risk::Irreversible,

@@ -141,6 +141,10 @@ fn wait(gate: &Gate, cluster: &Cluster) -> Vec<String> {
         ))],
         // An eviction waits for its budget.
         Gate::BudgetsOpen => Vec::new(),
+        Gate::PodsRemoved { node } => {
+            let selector = quoted(&format!("spec.nodeName={node}"));
+            vec![until(format!("pods=$(kubectl get pods -A --field-selector {selector} -o name) && [ -z \"$pods\" ]"))]
+        }
         Gate::NodesReady { nodes } => {
             vec![format!("kubectl wait node {} --for=condition=Ready --timeout=30m", words(nodes))]
         }

@@ -27,6 +27,7 @@ const SMALL_OSDS: &str = "cephClusterSpec:\n  resources: {osd: {requests: {memor
 
 const YES: i32 = 0;
 const NO: i32 = 1;
+const CRITICAL: i32 = 2;
 const UNKNOWN: i32 = 3;
 
 /// Runs `preflight --alone` with these flags and the directory of the files, and checks the status and the text.
@@ -402,4 +403,63 @@ fn flux_has_no_default_namespace() {
         );
         check("-R -f", &[("ks.yaml", &sync), ("pools/pool.yaml", pool)], status, &[says]);
     }
+}
+
+#[test]
+fn mistakes_beside_the_first_field_are_found() {
+    let pool = |name: &str| format!("{POOL}  parameters: {{{name}: none}}\n");
+    check("-f", &[("a.yaml", &pool("compression_mod"))], NO, &["a.yaml:6", "did you mean compression_mode?"]);
+    check("-f", &[("a.yaml", &pool("compression_mode"))], YES, &[]);
+    let network = |more: &str| {
+        format!("{CLUSTER}  network: {{provider: host, addressRanges: {{public: ['fd00::/64']}}{more}}}\n")
+    };
+    check("-f", &[("a.yaml", &network(""))], NO, &["bind only IPv4"]);
+    check("-f", &[("a.yaml", &network(", ipFamily: IPv6"))], YES, &[]);
+    let filesystem = |limit: &str| {
+        let pools = "  metadataPool: {replicated: {size: 3}}\n  dataPools: [{replicated: {size: 3}}]\n";
+        let mds = format!("  metadataServer: {{activeCount: 1, resources: {{limits: {{memory: {limit}}}}}}}\n");
+        format!("apiVersion: ceph.rook.io/v1\nkind: CephFilesystem\nmetadata: {{name: a}}\nspec:\n{pools}{mds}")
+    };
+    check("-f", &[("a.yaml", &filesystem("256Mi"))], NO, &["memory limit of the MDS"]);
+    check("-f", &[("a.yaml", &filesystem("1Gi"))], YES, &[]);
+    let values = |key: &str| format!("cephClusterSpec:\n  mon: {{count: 3}}\ncsi:\n  {key}\n");
+    check("-f", &[("values.yaml", &values("enableRbdDriver: false"))], NO, &["a value of the chart rook-ceph;"]);
+    check("-f", &[("values.yaml", &values("readAffinity: {enabled: true}"))], NO, &["under cephClusterSpec"]);
+}
+
+#[test]
+fn a_nad_of_applications_needs_only_to_be_valid() {
+    let nad = |name: &str, plugin: &str| {
+        let head = "apiVersion: k8s.cni.cncf.io/v1\nkind: NetworkAttachmentDefinition";
+        format!("{head}\nmetadata: {{name: {name}, namespace: lan}}\nspec:\n  config: '{{{plugin}}}'\n")
+    };
+    let without_address = r#""type": "macvlan", "ipam": {"type": "static"}"#;
+    check("-f", &[("a.yaml", &nad("printers", without_address))], YES, &[]);
+    check("-f", &[("a.yaml", &nad("storage", without_address))], CRITICAL, &["no addresses"]);
+    check("-f", &[("a.yaml", &nad("printers", r#""type": "macvlan", "mode": "l2""#))], CRITICAL, &["has no mode"]);
+}
+
+#[test]
+fn a_rendered_chart_is_read_to_its_last_document() {
+    let others = (0..1100).map(|it| format!("{{apiVersion: v1, kind: Namespace, metadata: {{name: n{it}}}}}\n---\n"));
+    let text = String::from_iter(others) + &POOL.replace("size", "sise");
+    check("-f", &[("all.yaml", &text)], NO, &["all.yaml:2205"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_kustomize_that_hangs_ends_with_the_timeout() {
+    use std::os::unix::fs::PermissionsExt;
+    let directory = tempfile::tempdir().unwrap();
+    let files = [
+        ("kubectl", "#!/bin/sh\nexec /bin/sleep 600\n"),
+        ("kustomization.yaml", "resources: [a.yaml]\n"),
+        ("a.yaml", POOL),
+    ];
+    files.iter().for_each(|(name, text)| fs::write(directory.path().join(name), text).unwrap());
+    fs::set_permissions(directory.path().join("kubectl"), fs::Permissions::from_mode(0o755)).unwrap();
+    let mut preflight = program();
+    preflight.env("PATH", directory.path()).args(["preflight", "--alone", "--timeout", "1s", "-k"]);
+    let output = preflight.arg(directory.path()).output().unwrap();
+    assert!(output.status.code() == Some(UNKNOWN) && stdout(&output).contains("--timeout"), "{output:?}");
 }

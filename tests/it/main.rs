@@ -84,6 +84,7 @@ mod scenarios;
 mod screens;
 mod secret_fixtures;
 mod serve;
+mod size;
 mod stuck;
 mod suite;
 mod support;

@@ -40,6 +40,9 @@ fn serve(tree: Tree) -> Fixture {
     for request in ["PATCH ", "PUT /apis/apps", "POST /api/v1/namespaces/*/pods"] {
         fixture.double.on(request, follow);
     }
+    fixture.double.on("DELETE /api/v1/nodes", |cluster: &mut Changed<'_>| {
+        [NS, "default", "kube-system"].into_iter().for_each(|ns| cluster.collect_pods(ns, "node4"));
+    });
     fixture.double.program(|command| {
         let answers = [("osd safe-to-destroy", r#"{"safe_to_destroy": [3]}"#), ("</proc/mounts", "end\n")];
         let (_, answer) = answers
@@ -125,7 +128,7 @@ fn killed_at_each_write(fixture: &Fixture, command: &str) -> Vec<Tree> {
             true => writes += 1,
             false => trees.push(tree(fixture)),
         }
-        assert!(writes < 8 && count() < 2000, "no progress after {:?}", fixture.double.writes().last());
+        assert!(writes < 8 && count() < 2000, "no progress: {:?}", fixture.run("resume --yes --timeout 10s"));
     }
     trees
 }
@@ -160,6 +163,22 @@ fn a_killed_drain_is_resumed_or_aborted() {
 #[cfg_attr(not(feature = "nightly"), ignore = "nightly")]
 fn a_killed_shutdown_is_resumed_or_aborted() {
     is_restored_from_each_write("shutdown", 60);
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn a_cluster_that_is_shut_down_has_no_fault_and_starts_again() {
+    let fixture = serve(capture(FOUR_NODES));
+    let before = state(&fixture);
+    let ran = fixture.run("shutdown --yes -o json --timeout 1m");
+    assert_eq!(ran.json()["state"], "waiting", "{}", ran.json()["summary"]);
+    assert_eq!(state(&fixture)["rook-ceph-mon-a"][0], 0);
+    let ran = fixture.run("diagnose");
+    assert!(ran.says("shut down and start") && ran.says("kubectl rookdoctor resume"), "{ran:?}");
+    assert!(ran.code != Some(0) && !ran.says("ROOT CAUSE") && !ran.says("--replicas"), "{ran:?}");
+    let ran = fixture.run("start --yes -o json --timeout 1m");
+    assert_eq!(ran.json()["state"], "finished", "{}", ran.json()["summary"]);
+    assert_eq!(state(&fixture), before);
 }
 
 #[test]

@@ -13,4 +13,5 @@ pub mod node;
 pub mod osd;
 pub mod ovn;
 pub mod rook;
+pub(crate) mod sample;
 pub mod unread;

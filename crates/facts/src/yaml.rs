@@ -150,6 +150,9 @@ fn parse(text: &str) -> Result<Vec<Value>, String> {
     serde_saphyr::from_multiple_with_options(text, limits()).map_err(|error| error.to_string())
 }
 
+/// Those of [`limits`] that a manifest may meet.
+pub const LIMITS: &str = "100,000 documents, 10,000 anchors, 128 levels";
+
 /// The parser's default limits suit config files; the pods of a large cluster are 100 MB.
 pub fn limits() -> serde_saphyr::Options {
     serde_saphyr::options! {
@@ -160,6 +163,7 @@ pub fn limits() -> serde_saphyr::Options {
         non_finite_float_policy: serde_saphyr::NonFiniteFloatPolicy::AsString,
         alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: 100_000 },
         budget: serde_saphyr::budget! {
+            max_documents: 100_000,
             max_depth: 128,
             max_nodes: 16_000_000,
             max_events: 40_000_000,
@@ -167,7 +171,7 @@ pub fn limits() -> serde_saphyr::Options {
             max_aliases: 100_000,
             // A script that saves many alike objects writes a part of the first one, and refers to it in all others.
             enforce_alias_anchor_ratio: false,
-            max_anchors: 1_000,
+            max_anchors: 10_000,
         },
     }
 }

@@ -82,6 +82,9 @@ pub struct Message {
     /// Whether the fault stays when what has it is started again.
     #[serde(default)]
     pub lasts: bool,
+    /// Whether it mostly follows from another failure, which then leads.
+    #[serde(default)]
+    pub follows: bool,
     /// Whether it means that the data on the disk of an OSD is damaged.
     #[serde(default)]
     pub damaged: bool,
@@ -141,6 +144,16 @@ impl Message {
 
     pub fn has_lookups(&self) -> bool {
         !self.look.is_empty() || self.fields().next().is_some()
+    }
+
+    /// Whether another program writes nearly the same words, so that they do not show which one has.
+    fn is_like_that_of_another_program(&self, other: &Self) -> bool {
+        const OWN_WORDS: usize = 20;
+        !self.said_in.is_empty()
+            && !other.said_in.is_empty()
+            && other.said_in.iter().all(|it| !self.said_in.contains(it))
+            && (self.says.has_text(other.says.anchor()) || other.says.has_text(self.says.anchor()))
+            && self.says.length() < other.says.length() + OWN_WORDS
     }
 
     /// Whether its cure is a change of the CephCluster.
@@ -301,6 +314,14 @@ impl Knowledge {
     /// The same for a line of unknown origin: a message matches whatever its `in`.
     pub fn meanings_in_any_component(&'static self, line: &str, versions: &Versions) -> Vec<Meaning> {
         self.matches(line, &|_| true, versions)
+    }
+
+    /// The same without the facts about one program whose words another one writes too.
+    pub fn meanings_of_unknown_program(&'static self, line: &str, versions: &Versions) -> Vec<Meaning> {
+        let mut all = self.meanings_in_any_component(line, versions);
+        let messages = Vec::from_iter(all.iter().map(|it| it.message).filter(|it| it.conditions.is_empty()));
+        all.retain(|it| !messages.iter().any(|other| it.message.is_like_that_of_another_program(other)));
+        all
     }
 
     fn matches(&'static self, line: &str, applies: &dyn Fn(&Message) -> bool, versions: &Versions) -> Vec<Meaning> {

@@ -9,31 +9,30 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, ensure};
 use similar::TextDiff;
 
-use crate::preflight::files::within;
-
-/// Larger files are CRDs or generated.
-const LARGEST: u64 = 1 << 20;
+use crate::preflight::files::{AT_MOST, within};
 
 pub(crate) struct Checkout {
     read: BTreeMap<PathBuf, String>,
     edited: BTreeMap<PathBuf, String>,
     is_one_file: bool,
+    /// The files that were not read for their size.
+    pub(super) too_large: Vec<String>,
 }
 
 impl Checkout {
     /// A directory or one file. Links in a directory are not followed: they may lead out of the checkout.
     pub fn read(root: &Path) -> anyhow::Result<Self> {
         let paths = if root.is_file() { vec![root.to_owned()] } else { within(root)? };
-        let mut read = BTreeMap::new();
+        let (mut read, mut too_large) = (BTreeMap::new(), Vec::new());
         for path in paths.into_iter().filter(|it| !it.is_symlink() && it.extension().is_none_or(|it| it != "json")) {
             let context = || format!("cannot read {}", path.display());
-            if path.metadata().with_context(context)?.len() <= LARGEST
-                && let Ok(text) = String::from_utf8(fs::read(&path).with_context(context)?)
-            {
+            if path.metadata().with_context(context)?.len() > AT_MOST {
+                too_large.push(path.display().to_string());
+            } else if let Ok(text) = String::from_utf8(fs::read(&path).with_context(context)?) {
                 read.insert(path, text);
             }
         }
-        Ok(Self { read, edited: BTreeMap::new(), is_one_file: root.is_file() })
+        Ok(Self { read, edited: BTreeMap::new(), is_one_file: root.is_file(), too_large })
     }
 
     /// Whether the user has named the file to change.

@@ -41,7 +41,11 @@ pub(super) fn choose(
     }));
     others.sort_by_key(|it| (it.sets_field, !it.settings.is_empty()));
     let Some(best) = others.pop().filter(|it| !it.settings.is_empty()) else {
-        return Err(say!("no manifest or Helm values in the checkout have a place for {} of {}", name, object).into());
+        let why = say!("no manifest or Helm values in the checkout have a place for {} of {}", name, object);
+        return Err(match &checkout.too_large[..] {
+            [] => why.into(),
+            files => Refusal { why: say!("{}; files over 16 MiB were not read", why), candidates: files.to_vec() },
+        });
     };
 
     // A chart's source may have any name.

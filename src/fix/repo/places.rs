@@ -75,7 +75,8 @@ pub(super) fn find(checkout: &Checkout, subject: &Subject<'_>) -> Found {
         let text = checkout.text(file);
         let mentions = |word: &&str| text.contains(word) || file.to_string_lossy().contains(word);
         if ["ceph", "Ceph", "rook", "/spec/", &subject.object.name].iter().any(mentions) {
-            let mut search = Search { file, text, subject, found: &mut found };
+            let newlines = text.match_indices('\n').map(|(at, _)| at).collect();
+            let mut search = Search { file, text, newlines, subject, found: &mut found };
             documents(text).into_iter().for_each(|range| search.document(range, Holder::default()));
         }
     }
@@ -120,6 +121,8 @@ struct Holder {
 struct Search<'s> {
     file: &'s Path,
     text: &'s str,
+    /// Their positions in the text.
+    newlines: Vec<usize>,
     subject: &'s Subject<'s>,
     found: &'s mut Found,
 }
@@ -127,7 +130,7 @@ struct Search<'s> {
 impl Search<'_> {
     fn document(&mut self, range: Range<usize>, outer: Holder) {
         let (text, object) = (&self.text[range.clone()], self.subject.object);
-        let name = format!("{}:{}", self.file.display(), 1 + self.text[..range.start].matches('\n').count());
+        let name = format!("{}:{}", self.file.display(), 1 + self.newlines.partition_point(|it| *it < range.start));
         let span = Span { file: self.file.to_owned(), name, range };
         let Some(document) = parse(text) else { return self.template(&span, text) };
         if self.subject.is_of_another(&document) {

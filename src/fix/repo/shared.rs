@@ -1,6 +1,6 @@
 //! Files that are deployed more than once, as the base of several clusters is.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf, absolute};
 
 use serde_json::Value;
@@ -13,9 +13,14 @@ use super::yaml_edit::{items, parse};
 /// The files that each deploy this one, directly or not; none if it is deployed once.
 pub(super) fn deployers<'c>(checkout: &'c Checkout, mut file: &'c Path) -> BTreeSet<&'c Path> {
     let files = Vec::from_iter(checkout.paths().map(normalized));
+    let mut by_name: BTreeMap<_, BTreeSet<&Path>> = BTreeMap::new();
+    for path in files.iter().flat_map(|it| it.ancestors()) {
+        by_name.entry(tail(path)).or_default().insert(path);
+        by_name.entry(Vec::from_iter(path.components().next_back())).or_default().insert(path);
+    }
     let includes = checkout.paths().flat_map(|by| included(by, checkout.text(by)).into_iter().map(move |it| (by, it)));
     let includes = Vec::from_iter(
-        includes.map(|(by, paths)| (by, Vec::from_iter(paths.iter().flat_map(|it| resolved(&files, it))))),
+        includes.map(|(by, paths)| (by, Vec::from_iter(paths.iter().flat_map(|it| resolved(&by_name, it))))),
     );
     let mut seen = BTreeSet::new();
     while seen.insert(file) {
@@ -62,13 +67,18 @@ fn is_fleet_bundle(file: &Path) -> bool {
 }
 
 /// The paths in the checkout that end with a relative one and are nearest to its root.
-fn resolved(files: &[PathBuf], path: &Path) -> BTreeSet<PathBuf> {
+fn resolved(by_name: &BTreeMap<Vec<Component<'_>>, BTreeSet<&Path>>, path: &Path) -> BTreeSet<PathBuf> {
     if path.is_absolute() {
         return BTreeSet::from([path.to_owned()]);
     }
-    let matching = files.iter().flat_map(|it| it.ancestors()).filter(|it| it.ends_with(path));
+    let matching = by_name.get(&tail(path)).into_iter().flatten().copied().filter(|it| it.ends_with(path));
     let depth = matching.clone().map(|it| it.components().count()).min();
     matching.filter(|it| Some(it.components().count()) == depth).map(Path::to_owned).collect()
+}
+
+/// Its last two parts: the last alone is often the same for all applications.
+fn tail(path: &Path) -> Vec<Component<'_>> {
+    path.components().rev().take(2).collect()
 }
 
 fn is_kustomization(file: &Path) -> bool {

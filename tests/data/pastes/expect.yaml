@@ -101,3 +101,10 @@ removable-disk-only-on-another-host: {codes: [OSD003], says: [Insufficient space
 removable-disk-on-another-host: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
 error-within-a-sentence: {codes: [NODE019], says: [bad magic number]}
 system-disk-is-skipped: {codes: []}
+csi-liveness-port: {codes: [NODE019], says: [port of this CSI container], never: [ROOK_OPERATOR_METRICS]}
+port-of-an-unknown-program: {codes: [NODE019], never: [ROOK_OPERATOR_METRICS, the operator is set]}
+start-limit-after-its-cause: {codes: [NODE019], says: ["▲ probable cause: this host has no address in 10.9.0.0/24"], never: [this pod]}
+event-replaced-by-a-later-one: {codes: [NODE019], says: [is not valid JSON], never: [does not exist]}
+flux-message-in-a-table: {codes: [NODE019], says: [created by hand or by another release, label clusterrolebinding rook-ceph-global]}
+csi-user-without-osd-cap: {codes: [CSI026], says: [client.csi-cephfs-node has no osd cap]}
+csi-user-with-its-caps: {codes: []}

@@ -177,7 +177,8 @@ impl Changed<'_> {
             return;
         }
         let own = |set: &Value| controller(set) == Some(("Deployment", spot.name.as_str()));
-        let Some(set) = self.all(&spot.ns, "replicasets.apps").into_iter().filter(own).max_by_key(revision) else {
+        let set = self.all(&spot.ns, "replicasets.apps").into_iter().filter(own).max_by_key(revision);
+        let Some(set) = set.or_else(|| (wanted > pods.len()).then(|| self.first_replica_set(spot, owner))) else {
             return;
         };
         if set["spec"]["replicas"] != wanted {
@@ -199,6 +200,24 @@ impl Changed<'_> {
             self.be_born(&mut pod, &name);
             self.start(&mut pod, &Value::Null);
             self.put(&Spot { name, ..self.spot(&spot.ns, "pods", "") }, pod);
+        }
+    }
+
+    /// A capture has no ReplicaSets of applications.
+    fn first_replica_set(&mut self, spot: &Spot<'_>, owner: &Value) -> Value {
+        const HASH: &str = "5d4f6b7c8";
+        let name = format!("{}-{HASH}", spot.name);
+        let mut set = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "spec": {"template": owner["spec"]["template"]},
+            "metadata": {"namespace": spot.ns, "labels": {"pod-template-hash": HASH}, "ownerReferences": [{"apiVersion": "apps/v1",
+                "kind": "Deployment", "name": spot.name, "uid": owner["metadata"]["uid"], "controller": true}]}});
+        self.be_born(&mut set, &name);
+        self.put(&self.spot(&spot.ns, "replicasets.apps", &name), set)
+    }
+
+    /// Removes the pods of a Node that is gone.
+    pub fn collect_pods(&mut self, ns: &str, node: &str) {
+        for pod in self.all_where(ns, "pods", |pod| pod["spec"]["nodeName"] == node) {
+            self.remove(ns, "pods", name_of(&pod));
         }
     }
 

@@ -95,7 +95,7 @@ fn pool_limits(facts: &Facts<'_>, is_reconciled: impl Fn(&str) -> bool + Sync) -
             listed(relaxed)
         )),
         true => is_unknown.then(|| {
-            say!("if the quota or min_size of a pool was relaxed in Ceph, Rook then restores it, which can stop writes")
+            say!("Rook then reconciles every pool, and restores a quota or min_size that was relaxed in Ceph, which can stop writes")
         }),
     })
 }

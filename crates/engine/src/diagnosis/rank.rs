@@ -9,6 +9,7 @@ use crate::checks::node::pasted_error;
 use crate::checks::opr::do_not_reconcile_left::is_cleanup_policy;
 use crate::facts::kinds;
 use crate::impact::Impact;
+use crate::knowledge::{self, Message};
 use crate::state::State::*;
 
 /// What users lose, from the most to the least.
@@ -66,11 +67,16 @@ pub(super) fn rank(findings: &mut [Placed], impact: Option<&Impact>) -> Vec<usiz
     ranked.sort();
     // In a paste, a symptom without a cause must not hide an error that is known, unless it is an outage elsewhere.
     let finding = |at: usize| &findings[at].finding;
+    let is = |at: usize, so: fn(&Message) -> bool| {
+        let reason = finding(at).explanation.reason.as_ref();
+        reason.is_some_and(|reason| knowledge::all().messages().any(|it| so(it) && it.id == reason.id))
+    };
     let explains_more = |at: usize, first: usize| {
         let is_related = !finding(at).at.is_disjoint(&finding(first).at);
         findings[at].check == &pasted_error::CHECK
-            && finding(first).explanation.confidence == Confidence::Low
             && finding(at).explanation.confidence > Confidence::Low
+            && (finding(first).explanation.confidence == Confidence::Low
+                || (is(first, |it| it.follows) && is(at, |it| it.lasts)))
             && (is_related || !is_critical(first))
     };
     if let Some(known) = ranked.iter().position(|(_, at)| explains_more(*at, ranked[0].1)) {

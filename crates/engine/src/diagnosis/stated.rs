@@ -1,6 +1,7 @@
 //! Faults that a fragment states outright. A check needs more than one output to judge, and says nothing when it lacks
 //! data; the health code, down OSD, failing pod or error that it would have explained is reported here instead.
 
+mod caps;
 mod common_cause;
 mod disks;
 mod links;
@@ -28,6 +29,7 @@ pub(super) fn add(facts: &Facts<'_>, pieces: &Pieces, outcomes: &mut [Outcome], 
     let judged = findings.len();
     findings.extend(common_cause::find(facts, findings));
     findings.extend(mons::find(facts));
+    findings.extend(caps::find(facts));
     findings.extend(disks::find(facts, pieces, findings));
     health_codes(facts, findings);
     down_osds(facts, findings);
@@ -131,7 +133,7 @@ fn not_ready(NotReady { kind, ns, name, status, detail }: &NotReady, findings: &
 /// The errors of a pod go with the finding about it. The first `judged` findings have read their evidence themselves.
 fn errors(facts: &Facts<'_>, pieces: &Pieces, judged: usize, findings: &mut Vec<Found>) {
     let cluster = facts.cluster().map_or(ObjectRef::new(kinds::CEPH_CLUSTER, "", "pasted"), ObjectRef::cluster);
-    for errors in pasted_error::errors(&pieces.said) {
+    for (errors, alike) in pasted_error::folded(pasted_error::errors(&pieces.said)) {
         let Some(source) = errors.first().map(Evidence::source) else { continue };
         let daemon = source.pod().and_then(daemon_of_pod).or_else(|| pasted_error::daemon_of_unit(source));
         let is_about = |(_, finding): &Found| {
@@ -149,7 +151,10 @@ fn errors(facts: &Facts<'_>, pieces: &Pieces, judged: usize, findings: &mut Vec<
                 let end = if is_only_status { 0 } else { evidence.len() };
                 evidence.splice(end..end, new);
             }
-            None => findings.extend(pasted_error::finding(&cluster, errors).map(|it| (&pasted_error::CHECK, it))),
+            None => findings.extend(pasted_error::finding(&cluster, errors).map(|mut it| {
+                it.summary.others = (alike > 0).then(|| say!("the same for {} more", alike));
+                (&pasted_error::CHECK, it)
+            })),
         }
     }
 }

@@ -139,7 +139,7 @@ fn known(
 ) -> Result<Vec<Meaning>, Gap> {
     let mut survivors: Vec<Meaning> = Vec::new();
     let meanings = match observation.evidence.source().is_anonymous() {
-        true => knowledge::all().meanings_in_any_component(observation.text(), versions),
+        true => knowledge::all().meanings_of_unknown_program(observation.text(), versions),
         false => knowledge::all().meanings(observation.text(), &observation.names(), versions),
     };
     for mut meaning in meanings {

@@ -35,7 +35,7 @@ pub fn clues(said: &[Said], cluster: Option<&Cluster>) -> Vec<Clue> {
         }
         // Without a cluster nothing decides between several causes.
         let meanings = match source.is_anonymous() {
-            true => knowledge::all().meanings_in_any_component(words, &Versions::new()),
+            true => knowledge::all().meanings_of_unknown_program(words, &Versions::new()),
             false => knowledge::all().meanings(words, &source.names(), &Versions::new()),
         };
         let Some(meaning) = meanings.into_iter().find(|it| it.message.conditions.is_empty()) else { continue };

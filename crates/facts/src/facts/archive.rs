@@ -217,12 +217,15 @@ impl Opener {
     fn within(&mut self, name: &str, reader: Box<dyn BufRead + '_>, depth: usize, takes_texts: bool) {
         // Anything among a bundle's own files is part of that bundle.
         let is_part = layout::is_folder_of_one(name);
-        if depth > DEPTH || (is_part && !takes_texts) {
+        if is_part && !takes_texts {
             return;
         }
         let Ok((start, whole)) = peeked(reader) else { return };
         let start = Start::of(&start);
-        if start == Start::Text && takes_texts {
+        if depth > DEPTH {
+            let why = || format!("{name}: archives nested more than {DEPTH} levels deep are not read; unpack it");
+            self.contents.refused.extend((!is_part && start.is_archive()).then(why));
+        } else if start == Start::Text && takes_texts {
             self.text(name, whole);
         } else if !is_part
             && start.is_archive()
@@ -253,7 +256,7 @@ impl Opener {
     /// One file more. An error where there are too many.
     fn counted(&mut self) -> io::Result<()> {
         self.count += 1;
-        if self.count > ENTRIES { Err(io::Error::new(TOO_MANY, "it holds more files than are read")) } else { Ok(()) }
+        if self.count > ENTRIES { Err(io::Error::new(TOO_MANY, "it holds more than 200,000 files")) } else { Ok(()) }
     }
 
     /// Whether more was unpacked than may be.

@@ -19,7 +19,11 @@ pub(super) struct Hosts {
     pub corosync: Corosync,
     pub mons: Vec<MonStatus>,
     pub dead_links: Vec<DeadLink>,
+    pub users: Users,
 }
+
+/// The caps of each Ceph user, by daemon type.
+pub type Users = BTreeMap<String, BTreeMap<String, String>>;
 
 /// What a mon says of itself in `mon_status`.
 #[derive(Clone, Debug)]
@@ -171,6 +175,10 @@ impl<'s> Facts<'s> {
 
     pub fn pasted_dead_links(&self) -> &'s [DeadLink] {
         &self.store.hosts.dead_links
+    }
+
+    pub fn pasted_users(&self) -> &'s Users {
+        &self.store.hosts.users
     }
 
     pub fn corosync(&self) -> &'s Corosync {

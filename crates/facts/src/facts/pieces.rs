@@ -5,6 +5,7 @@
 //! human-readable text stay absent, and a list is complete only if its command has no filter.
 
 mod bare_rows;
+mod caps;
 mod ceph;
 mod command;
 mod corosync;
@@ -28,13 +29,14 @@ mod skim;
 mod table;
 mod wrapped;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use super::hosts::Hosts;
 pub use super::notes::{NotReady, Pieces, Said};
+use super::parallel;
 use super::tree::Tree;
-use super::{parallel, printed};
 use crate::decode::decoded;
 use cut::{Left, Piece, Recognized};
 pub use events::age;
@@ -104,12 +106,12 @@ pub(super) fn first_line(text: &[u8]) -> String {
 }
 
 /// A text without colours.
-fn plain_text(bytes: &[u8]) -> String {
+fn plain_text(bytes: &[u8]) -> Cow<'_, str> {
     let text = decoded(bytes);
     let text = if text.trim_end().contains('\n') { text } else { text.replace('\r', "\n").into() };
     // A count is vectorized, and `any` is not.
     let is_plain = text.bytes().filter(|it| it.is_ascii_control() && ![b'\n', b'\t'].contains(it)).count() == 0;
-    if is_plain { text.into_owned() } else { anstream::adapter::strip_str(&text).to_string() }
+    if is_plain { text } else { anstream::adapter::strip_str(&text).to_string().into() }
 }
 
 /// The hosts in `root@ash-2:~# lsblk`, `[root@ash-2 ~]# lsblk` and `ssh ash-2 lsblk`, without their domain.
@@ -142,6 +144,8 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
         ends.extend(text.lines().rev().take(100).find_map(logs::time_of).map(|it| (file.as_str(), it)));
         let links = links::take(text, &mut hosts.dead_links);
         told.read.extend(links.map(|lines| format!("links without a carrier ({})", place(file, lines))));
+        let users = caps::take(text, &mut hosts.users);
+        told.read.extend(users.map(|lines| format!("caps of Ceph users ({})", place(file, lines))));
         if let Some(lines) = corosync::take(text, file, &mut hosts.corosync) {
             told.read.push(format!("corosync ({})", place(file, lines)));
             names_hosts = true;
@@ -176,10 +180,12 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
         Recognized::MonStatus(status) => Some(status.clone()),
         _ => None,
     }));
+    let lsblk_hosts = texts.iter().flatten().flat_map(|it| lsblk_hosts(it)).map(str::to_owned).collect();
+    drop(texts);
     let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes);
     notes.pieces.left.append(&mut told.left);
     notes.pieces.read = told.read;
-    notes.pieces.lsblk_hosts = texts.iter().flatten().flat_map(|it| lsblk_hosts(it)).map(str::to_owned).collect();
+    notes.pieces.lsblk_hosts = lsblk_hosts;
     tree.set_notes(notes);
     if let Some(late) = late {
         tree.cut_off(late);
@@ -203,7 +209,7 @@ fn what(piece: &Piece) -> String {
     let asked = || piece.command.as_ref().and_then(command::Command::kind);
     match &piece.found {
         Recognized::Objects(objects) => {
-            let kinds: BTreeSet<&str> = objects.iter().map(|object| printed::text(object, "/kind")).collect();
+            let kinds: BTreeSet<&str> = objects.iter().map(|object| object.kind.as_str()).collect();
             kinds.into_iter().take(5).collect::<Vec<_>>().join(", ")
         }
         Recognized::Table(table) => match table.kind().or_else(asked) {

@@ -272,8 +272,9 @@ messages:
 - id: ceph-handle-auth-request-failed-assign-global-id
   says: 'handle_auth_request failed to assign global_id'
   in: [rook-ceph-mon]
-  means: the mon has no quorum, so it cannot let anyone in; it is a consequence, not the cause
-  cure: Bring back the other mons; more than half of them must run and reach each other on ports 3300 and 6789. The line stops on its own.
+  follows: true
+  means: the mon has no quorum, so it cannot let anyone in
+  cure: 'More than half of the mons must run, and reach each other on ports 3300 and 6789. If they do, compare their fsids in mon_status: a store that an earlier install has left in dataDirHostPath has another one. The line stops on its own.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}

@@ -218,3 +218,12 @@ messages:
   cure: 'Write the address that the message names in lowercase: fd00::a instead of fd00::A.'
   seen: 'subnet cidr block FD00:10:16::/112 v6 ip address can not contain upper case'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
+- id: kube-ovn-nat-gateway-not-initialized
+  says: 'nat gateway not initialized'
+  means: the container of a VPC NAT gateway has restarted and lost its rules, and its pod is still marked as initialized
+  cure: 'If the message lasts for minutes, delete the pod of that NAT gateway: Kube-OVN initializes the new one. Its VPC has no external connections until then.'
+  look: ['Pods kube-system ovn.kubernetes.io/vpc-nat-gw=true']
+  run:
+  - {disrupts: 'kubectl -n kube-system delete pod vpc-nat-gw-<gateway>-0', if: 'if the message lasts'}
+  seen: 'failed to ExecuteCommandInContainer, errOutput: nat gateway not initialized'
+  source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/vpcnatgateway/nat-gateway.sh

@@ -209,3 +209,11 @@ messages:
   possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'error setting default gateway in cache: addDefaultGWCacheBytes: wrong routes format: <nil>'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/5fe124932
+- id: multus-spec-config-is-no-json
+  says: 'getCNIConfigFromSpec: failed to unmarshal Spec.Config'
+  lasts: true
+  means: spec.config of a NetworkAttachmentDefinition of this pod is not valid JSON
+  cure: 'Correct it, for example a comma before a closing brace; "kubectl rookdoctor preflight -f" shows the place in a file. Waiting pods are retried automatically.'
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  seen: 'GetCNIConfig: err in getCNIConfigFromSpec: failed to unmarshal Spec.Config: invalid character ''}'' looking for beginning of object key string'
+  source: https://github.com/k8snetworkplumbingwg/network-attachment-definition-client/blob/v1.7.7/pkg/utils/cniconfig.go

@@ -225,6 +225,16 @@ impl Mutation {
     /// Replaces the placeholders in its names and values.
     pub(crate) fn fill(&mut self, fill: &dyn Fn(&str) -> String) {
         self.words().into_iter().for_each(|word| *word = fill(word));
+        if let Self::Edit(object, _)
+        | Self::Create(object, _)
+        | Self::Recreate(object, _)
+        | Self::RollBack(object, _)
+        | Self::OpenEditor(object)
+        | Self::Restart(object)
+        | Self::Delete(object) = self
+        {
+            object.kind = super::Kind::named(&fill(object.kind.name()));
+        }
         if let Self::Create(_, json)
         | Self::Recreate(_, json)
         | Self::Edit(_, Edit::Merge(json) | Edit::JsonPatch(json) | Edit::Container { patch: json, .. }) = self

@@ -232,8 +232,9 @@ mod tests {
     fn rendering_keeps_every_placeholder() {
         for run in crate::knowledge::all().runs() {
             for (written, step) in run.iter().zip(steps(run, &Words::new())) {
-                let rendered = step.placeholders();
+                let (rendered, names) = (step.placeholders(), &written.names);
                 let written = Command::reads(written.template()).placeholders();
+                assert!(names.iter().all(|it| !step.text.contains(&format!("{{{it}}}"))), "{}", step.text);
                 assert!(written.iter().all(|name| rendered.contains(name)), "{written:?}: {}", step.text);
             }
         }

@@ -6,6 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::csi::failing_apps::{failing, last_run, unless_blind};
 use crate::cluster::mon::ENDPOINTS;
 use crate::cluster::names::{grouped, name_some};
+use crate::cluster::sample::ListedPods;
 use crate::cure::commands::ceph_call;
 use crate::cure::known::{named_by, remedy_by, running};
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, Why, both, optional};
@@ -58,10 +59,15 @@ struct Client<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let images = |pod: &Pod| pod.containers().map(|(it, _)| it.image.clone()).collect::<Vec<_>>();
     let (pods, unseen) = failing(facts, |one, other| images(one) == images(other))?;
-    let clients = facts.each(pods, |facts, (ns, name)| match facts.object::<Pod>(ns, name)? {
-        Some(pod) if is_client(pod) => client(facts, pod),
-        _ => Ok(None),
-    })?;
+    let listed = ListedPods::of(facts, pods.iter().copied())?;
+    let clients =
+        facts.each(pods.into_iter().filter(|name| listed.may_be(*name, is_client)), |facts, (ns, name)| match facts
+            .object::<Pod>(
+            ns, name,
+        )? {
+            Some(pod) if is_client(pod) => client(facts, pod),
+            _ => Ok(None),
+        })?;
     let failed = clients.seen.into_iter().filter_map(|(_, client)| client);
     let groups = grouped(failed.map(|it| ((it.pod.metadata.namespace.as_str(), it.pod.workload()), it)));
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;

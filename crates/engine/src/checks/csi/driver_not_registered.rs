@@ -13,7 +13,7 @@ use crate::cure::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, s
 use crate::cure::workloads::node_plugin;
 use crate::cure::workloads::setting::Field;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
@@ -75,11 +75,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             .into_iter()
             .map(|(key, event)| (key, Some(event))),
     );
-    let nodes = facts.each(unknown, |facts, ((node, _), _)| {
-        both(facts.object::<CsiNode>("", node), facts.object::<Node>("", node).settled())
-    })?;
+    let (aside, is_many) = (facts.fresh(), unknown.len() > OPEN_AT_MOST);
+    let csi_nodes = is_many.then(|| optional(aside.list::<CsiNode>(None, Select::all()))).transpose()?.flatten();
+    let csi_nodes = BTreeMap::from_iter(csi_nodes.into_iter().flatten().map(|it| (it.metadata.name.as_str(), it)));
+    let nodes =
+        facts.each(unknown.into_iter().enumerate(), |facts, (at, ((node, _), _))| match csi_nodes.get(node) {
+            Some(csi_node) if *at >= OPEN_AT_MOST => Ok((Some(*csi_node), None)),
+            _ => both(facts.object::<CsiNode>("", node), optional(facts.object::<Node>("", node)).map(Option::flatten)),
+        })?;
     let mut suspects = Vec::new();
-    for (((node, driver), event), (csi_node, host)) in nodes.seen {
+    for ((_, ((node, driver), event)), (csi_node, host)) in nodes.seen {
         // The node is gone.
         let Some(csi_node) = csi_node else { continue };
         let knows = csi_node.spec.drivers.iter().any(|known| known.name == driver);
@@ -95,7 +100,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             None => !awaited(facts, plugin, rows)?.contains(node),
         };
         if is_lost {
-            suspects.push(Suspect { node, driver, event, csi_node, plugin, row, host: host.ok().flatten() });
+            suspects.push(Suspect { node, driver, event, csi_node, plugin, row, host });
         }
     }
     let classes = ceph_classes(facts)?;
@@ -123,6 +128,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let directory = host.map_or(Ok(None), |host| wanted(facts, host, suspect.csi_node, suspect.plugin))?;
         if let (Some(waits), Some((directory, how))) = (waits.clone(), directory) {
             moved.entry(directory).or_default().push((suspect, [how, waits]));
+            continue;
+        }
+        // A node that was not opened is like those of its driver that were.
+        let mut groups = moved.values_mut().filter(|_| is_many && (log.is_none() || suspect.host.is_none()));
+        if let Some(group) = groups.find(|it| it[0].0.driver == suspect.driver) {
+            group.push((suspect, group[0].1.clone()));
             continue;
         }
         // Only its directory makes such a pod a suspect. One that has just restarted is about to register.

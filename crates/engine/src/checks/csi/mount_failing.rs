@@ -14,15 +14,15 @@ use crate::check::Basis;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Proof, Remedy, Severity};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
-use crate::cluster::csi::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
+use crate::cluster::csi::events::{UNMOUNTED, current, is_of, known_error, subject, unmounted, volume_of};
 use crate::cluster::csi::pending_mounts::{bound_to, mounting};
 use crate::cluster::csi::{attaches, ceph_classes, driver_object, filesystem, is_exclusive};
 use crate::cluster::names::{class_objects, grouped, name_some};
+use crate::cluster::sample::{self, ListedPods, in_turns};
 use crate::cure::csi_errors::Cause;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known, optional};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, optional};
 use crate::findings::{about, failed, rules};
-use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Claim, CsiDriver, Event, Pod, StorageClass};
 use crate::reads::complete;
 use crate::status::{self, Obstacle, Phase};
@@ -72,12 +72,10 @@ pub(crate) struct Failing<'s> {
     pub volumes: Vec<&'s VolumeRow>,
 }
 
-/// The pods that wait for volumes of Ceph now, by node and cause; how many could not be looked at, and why.
+/// The pods that wait for volumes of Ceph now, by node and cause, and what could not be read.
 pub(crate) struct Mounts<'s> {
     pub groups: BTreeMap<(&'s str, Cause), Vec<Failing<'s>>>,
-
     pub blind: Vec<Unknown>,
-    unopened: usize,
     /// Drivers of the volumes that no StorageClass describes.
     of_hand: BTreeMap<&'s str, &'s str>,
 }
@@ -99,8 +97,11 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         is_reported_by_pod || volume_of(event, volumes).filter(of_ceph).is_some() || names_driver(&event.message)
     };
     let by_pod = grouped(told.into_iter().filter(|event| is_ceph(event)).map(|event| (subject(event), event)));
-    let unopened = by_pod.len().saturating_sub(OPEN_AT_MOST);
-    let pods = facts.each(by_pod, |facts, ((ns, name), events)| {
+    let listed = ListedPods::of(facts, by_pod.keys().copied())?;
+    let by_pod = by_pod.into_iter().filter(|(name, _)| listed.may_be(*name, waits));
+    let by_pod = in_turns(by_pod.map(|it| (listed.get(it.0).map(|pod| &pod.spec.node_name), it)));
+    let (opened, others) = sample::split(by_pod, |(_, events)| error_of(events));
+    let pods = facts.each(opened, |facts, ((ns, name), events)| {
         let Some(pod) = facts.object::<Pod>(ns, name)?.filter(|pod| waits(pod)) else { return Ok(None) };
         let waited_for = events.iter().flat_map(|event| unmounted(pod, &event.message, volumes));
         let waited_for = unique(waited_for.filter(of_ceph));
@@ -115,9 +116,24 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
             .then_some((pod, rows)))
     })?;
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
-
-    for ((_, events), found) in pods.seen {
-        let Some((pod, volumes)) = found else { continue };
+    let mut failed = Vec::from_iter(pods.seen.into_iter().filter_map(|((_, events), found)| Some((events, found?))));
+    // An opened pod stands for those that wait with the same error.
+    let confirmed = BTreeSet::from_iter(failed.iter().filter(|_| !others.is_empty()).map(|(it, _)| error_of(it)));
+    let mut left_out = None;
+    for (name, events) in others {
+        let Some(pod) = listed.get(name).filter(|_| confirmed.contains(&error_of(&events))) else {
+            left_out.get_or_insert_with(|| sample::left_out(kinds::POD, name));
+            continue;
+        };
+        let named = events.iter().filter_map(|event| volume_of(event, volumes));
+        let rows = named.chain(events.iter().flat_map(|event| unmounted(pod, &event.message, volumes)));
+        let rows = unique(rows.filter(of_ceph));
+        failed.extend(
+            (!rows.is_empty() || events.iter().any(|it| names_driver(&it.message))).then_some((events, (pod, rows))),
+        );
+    }
+    failed.sort_by_key(|(_, (pod, _))| sample::name_of(&pod.metadata));
+    for (events, (pod, volumes)) in failed {
         let events: Vec<&Event> = events
             .iter()
             .copied()
@@ -131,13 +147,12 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
         groups.entry((&pod.spec.node_name, cause)).or_default().push(Failing { pod, events, volumes });
     }
-    gaps.extend(pods.blind);
-    Ok(Mounts { groups, blind: gaps, unopened, of_hand })
+    gaps.extend(pods.blind.into_iter().chain(left_out));
+    Ok(Mounts { groups, blind: gaps, of_hand })
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (Mounts { mut groups, blind: mut gaps, unopened, of_hand, .. }, classes) =
-        both(failing_mounts(facts), ceph_classes(facts))?;
+    let (Mounts { mut groups, blind: mut gaps, of_hand }, classes) = both(failing_mounts(facts), ceph_classes(facts))?;
     let ns = &facts.cluster()?.ns;
     let class_of = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).copied();
     let wanted = groups.values().flatten().flat_map(|it| &it.volumes).filter_map(class_of);
@@ -145,7 +160,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = pools.map(String::as_str).collect();
     let mut findings = Vec::from_iter(kernel_client::finding(facts, &mut groups, &pools)?);
     let groups = grouped(
-        groups.into_iter().flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(&it)), it))),
+        groups
+            .into_iter()
+            .flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(&it.events)), it))),
     );
     let mut explain = |key @ (node, cause): &(&str, Cause), group: &[Failing<'_>]| {
         let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
@@ -157,7 +174,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         drivers.extend(messages().flat_map(words).filter(|it| is_ceph_driver(it)));
         // Of several drivers it is not known whose plugin is at fault.
         let driver = drivers.first().copied().filter(|_| drivers.len() == 1).unwrap_or_default();
-        let Some(finding) = finding(facts.cluster()?, driver, *key, group, unopened) else { return Ok(None) };
+        let Some(finding) = finding(facts.cluster()?, driver, *key, group) else { return Ok(None) };
         let finding = finding
             .also(of_volumes().filter_map(|class| filesystem(ns, class)))
             .also(class_objects(of_volumes()))
@@ -199,6 +216,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(gaps))
 }
 
+fn error_of(events: &[&Event]) -> (Option<Cause>, Option<&'static str>) {
+    (events.iter().map(|it| Cause::of(&it.message)).min(), known_error(events))
+}
+
 /// Whether another node has it, and one at a time may use it: that is CSI012's.
 fn is_kept_elsewhere(
     facts: &Facts<'_>,
@@ -237,17 +258,11 @@ fn waits(pod: &Pod) -> bool {
         && ((pod.status.phase == "Pending" && !started) || pod.is_restarting_after_boot())
 }
 
-fn finding(
-    cluster: &Cluster,
-    driver: &str,
-    (node, cause): (&str, Cause),
-    group: &[Failing<'_>],
-    unopened: usize,
-) -> Option<Finding> {
+fn finding(cluster: &Cluster, driver: &str, (node, cause): (&str, Cause), group: &[Failing<'_>]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|failing| ObjectRef::pod(failing.pod)).collect();
 
     let events = || group.iter().flat_map(|failing| failing.events.iter().copied());
-    let names = name_some(&objects, unopened);
+    let names = name_some(&objects, 0);
     let telling = || events().filter(|event| Cause::of(&event.message) == cause);
     let summary = Summary::quoting(
         say!("{} on {} cannot mount Ceph volumes", names, node),
@@ -260,15 +275,6 @@ fn finding(
         .lacks(cause.lacks())
         .since(events().filter_map(Event::first_seen).min());
     Some(finding.evidence(telling().take(4).map(Evidence::event)))
-}
-
-/// The fact that explains a pod's errors. Pods share a finding only if they share this.
-fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
-    let meanings = failing
-        .events
-        .iter()
-        .flat_map(|it| knowledge::all().meanings(&it.message, &[&it.reason], &Versions::default()));
-    meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
 }
 
 /// Whether a volume of the pod is attached nowhere.

@@ -14,14 +14,15 @@ use crate::activity::recovering;
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::csi::events::{is_of, pvcs_named};
+use crate::cluster::csi::events::{is_of, known_error, pvcs_named, subject};
 use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, is_waiting};
 use crate::cluster::csi::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::cluster::kube::refusal::{granted, refusal};
 use crate::cluster::names::{class_objects, grouped, name_some};
+use crate::cluster::sample;
 use crate::cure::csi_errors::{Cause, restart_plugin};
 use crate::cure::refusal::unbound;
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, optional};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, kinds, optional};
 use crate::findings::{about, rules};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::status::{Phase, pvc_events, status};
@@ -71,17 +72,29 @@ pub(crate) struct Waiting<'s> {
     events: Vec<&'s Event>,
 }
 
-/// The PVCs of Ceph that fail to be provisioned, how many more were not read, and the failed reads.
-fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknown>), Gap> {
+/// The PVCs of Ceph that fail to be provisioned, and the failed reads.
+fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, Vec<Unknown>), Gap> {
     let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
     let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
 
     let names: BTreeSet<&str> = pending.map(|row| row.name.as_str()).collect();
-    let unopened = names.len().saturating_sub(OPEN_AT_MOST);
-    let opened = facts.each(names, |facts, name| pvcs_named(facts, name))?;
-    let pvcs = opened.seen.iter().flat_map(|(_, pvcs)| pvcs.iter());
+    let listed = (names.len() > OPEN_AT_MOST).then(|| optional(facts.list::<Claim>(None, Select::all())));
+    let listed = listed.transpose()?.flatten();
+    let opened = facts.each(names.into_iter().filter(|_| listed.is_none()), |facts, name| pvcs_named(facts, name))?;
+    let pvcs = opened.seen.iter().flat_map(|(_, pvcs)| pvcs.iter()).chain(listed.unwrap_or_default());
     let waiting = pvcs.filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
-    let waiting = waiting.filter(|(pvc, class)| is_waiting(pvc, class));
+    let waiting = Vec::from_iter(waiting.filter(|(pvc, class)| is_waiting(pvc, class)));
+    let errors = if waiting.len() > OPEN_AT_MOST { facts.provision_events()? } else { &[] };
+    let errors = grouped(errors.iter().map(|it| (subject(it), it)));
+    let errors_of = |pvc: &'s Claim| {
+        let all = errors.get(&sample::name_of(&pvc.metadata)).into_iter().flatten();
+        all.copied().filter(|it| is_of(it, &pvc.metadata)).collect::<Vec<&'s Event>>()
+    };
+    let group = |pvc: &'s Claim, class: &'s StorageClass| {
+        let events = errors_of(pvc);
+        (&class.metadata.name, events.iter().map(|it| Cause::of(&it.message)).min(), known_error(&events))
+    };
+    let (waiting, others) = sample::split(waiting, |(pvc, class)| group(pvc, class));
     let read = facts.each(waiting, |facts, (pvc, class)| {
         let events = pvc_events(facts, &pvc.metadata);
         let (events, status) = both(events, status(facts, &Subject::of::<Claim>(&pvc.metadata)))?;
@@ -95,11 +108,20 @@ fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknow
     let all = read.seen.into_iter().filter(|(_, (_, has_failed))| *has_failed).map(|((pvc, class), (events, _))| {
         Waiting { claim: pvc, class, events: events.iter().filter(|event| is_of(event, &pvc.metadata)).collect() }
     });
-    Ok((all.collect(), unopened, [opened.blind, read.blind].concat()))
+    let mut all = Vec::from_iter(all);
+    // An opened PVC stands for those of its StorageClass that have the same error, or that have waited as long without one.
+    let confirmed = BTreeSet::from_iter(all.iter().map(|it| group(it.claim, it.class)));
+    let (alike, left_out): (Vec<_>, Vec<_>) = others.into_iter().partition(|(pvc, class)| {
+        let is_overdue = time::older(facts, pvc.metadata.creation_timestamp, time::RECOVERY);
+        confirmed.contains(&group(pvc, class)) && (is_overdue || !errors_of(pvc).is_empty())
+    });
+    all.extend(alike.into_iter().map(|(claim, class)| Waiting { claim, class, events: errors_of(claim) }));
+    let left_out = left_out.first().map(|(pvc, _)| sample::left_out(kinds::CLAIM, sample::name_of(&pvc.metadata)));
+    Ok((all, [opened.blind, read.blind, Vec::from_iter(left_out)].concat()))
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (rows, (pending, unopened, mut gaps)) = both(facts.claims(), pending(facts))?;
+    let (rows, (pending, mut gaps)) = both(facts.claims(), pending(facts))?;
     let misdirected = wrong_class::findings(facts, rows, &mut gaps)?;
     let is_misdirected = |it: &Waiting<'_>| {
         misdirected.iter().any(|found| found.objects[0] == ObjectRef::of::<StorageClass>(&it.class.metadata))
@@ -117,7 +139,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     findings.extend(prebound::findings(facts, rows, &mut gaps)?);
     for ((driver, cause), group) in &groups {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
-        let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
+        let Some(finding) = finding(facts.cluster()?, driver, *cause, group) else { continue };
         // A key that Ceph does not take is refused with -13; permissions that do not reach a pool with -1.
         let has = |words: &str| group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains(words));
         let is_denied = |words| *cause == Some(Cause::Denied) && has(words);
@@ -156,17 +178,11 @@ fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {
     events.iter().copied().filter(|event| event.reason == "ProvisioningFailed")
 }
 
-fn finding(
-    cluster: &Cluster,
-    driver: &str,
-    cause: Option<Cause>,
-    group: &[Waiting<'_>],
-    unopened: usize,
-) -> Option<Finding> {
+fn finding(cluster: &Cluster, driver: &str, cause: Option<Cause>, group: &[Waiting<'_>]) -> Option<Finding> {
     let pvcs: Vec<&Claim> = group.iter().map(|waiting| waiting.claim).collect();
     let objects: Vec<ObjectRef> = pvcs.iter().map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
 
-    let names = name_some(&objects, unopened);
+    let names = name_some(&objects, 0);
     let (summary, remedy) = if let Some(cause) = cause {
         let mut errors = group.iter().flat_map(|waiting| failures(&waiting.events));
         let why = cause.told(&errors.find(|event| Cause::of(&event.message) == cause)?.message);

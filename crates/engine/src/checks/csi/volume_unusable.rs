@@ -19,6 +19,7 @@ use crate::cluster::csi::fault::Fault;
 use crate::cluster::csi::node_mounts::NODES;
 use crate::cluster::csi::{ceph_classes, claim_place};
 use crate::cluster::names::{grouped, name_some};
+use crate::cluster::sample::ListedPods;
 use crate::cure::workloads::node_plugin;
 use crate::cure::workloads::setting::Field;
 use crate::facts::query::Mount;
@@ -93,6 +94,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if classes.is_empty() {
         return Ok(Answered::passed().blind(unseen).blind(unread));
     }
+    let listed = ListedPods::of(facts, pods.keys().copied())?;
+    pods.retain(|name, _| listed.may_be(*name, |pod| pod.claims().next().is_some()));
     let told = facts.each(pods, |facts, ((ns, name), events)| match facts.object::<Pod>(ns, name)? {
         // Its errors are about a mount from before the reboot.
         Some(pod) if !pod.is_restarting_after_boot() => told(facts, pod, events, &is_ceph),

@@ -52,6 +52,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 type Fault = (Text, Text);
 
 fn fault(attachment: &NetworkAttachment) -> Option<Fault> {
+    rejection(attachment).or_else(|| address_fault(attachment.plugins().ok()?.first()?))
+}
+
+/// Whether no pod can use it. Other pods than Ceph's may bring their own address, or need none.
+pub fn is_rejected(attachment: &NetworkAttachment) -> bool {
+    rejection(attachment).is_some()
+}
+
+fn rejection(attachment: &NetworkAttachment) -> Option<Fault> {
     if attachment.spec.config.trim().is_empty() {
         // Multus then takes the file of that name on the node, which is not to be seen from here.
         return None;
@@ -64,7 +73,17 @@ fn fault(attachment: &NetworkAttachment) -> Option<Fault> {
             say!("its plugin list is empty"),
             say!("Add the plugin that creates the interface, such as macvlan, to plugins in spec.config"),
         )),
-        Ok([first, ..]) => plugin_fault(first),
+        Ok(plugins) => plugins.iter().zip(1..).find_map(|(plugin, number)| match (plugin.kind.as_str(), number) {
+            ("", 1) => Some((
+                say!("its first plugin has no type"),
+                say!("Set the plugin type in spec.config, such as macvlan"),
+            )),
+            ("", _) => Some((
+                say!("plugin {} of its list has no type", number),
+                say!("Set the type of that plugin in spec.config"),
+            )),
+            (kind, _) => mode_fault(kind, &plugin.mode),
+        }),
     }
 }
 
@@ -73,17 +92,8 @@ const GIVE_NONE: &[&str] =
     &["macvlan", "ipvlan", "bridge", "cnv-bridge", "host-device", "sriov", "ib-sriov", "vlan", "ovs", "tap"];
 
 /// The first plugin creates the interface and owns the addresses.
-fn plugin_fault(plugin: &Plugin) -> Option<Fault> {
-    let Plugin { kind, mode, ipam, .. } = plugin;
-    if kind.is_empty() {
-        return Some((
-            say!("its first plugin has no type"),
-            say!("Set the plugin type in spec.config, such as macvlan"),
-        ));
-    }
-    if let Some(fault) = mode_fault(kind, mode) {
-        return Some(fault);
-    }
+fn address_fault(plugin: &Plugin) -> Option<Fault> {
+    let Plugin { kind, ipam, .. } = plugin;
     let with_ipam =
         || say!("Give the plugin an ipam in spec.config: whereabouts, with a range that only this network uses");
     // OVN-Kubernetes uses its own IPAM when given subnets; another IPAM is not allowed alongside it.
@@ -166,6 +176,7 @@ mod tests {
             ("", None),
             ("{type: macvlan}", Some("not a CNI configuration")),
             (r#"{"mode":"bridge"}"#, Some("no type")),
+            (r#"{"plugins":[{"type":"macvlan","ipam":{"type":"dhcp"}},{"typ":"sbr"}]}"#, Some("plugin 2")),
             (r#"{"plugins":[]}"#, Some("empty")),
             (r#"{"type":"macvlan","mode":"brigde","ipam":{"type":"dhcp"}}"#, Some("no mode")),
             (r#"{"type":"ipvlan","mode":"l2"}"#, Some("no ipam")),

@@ -4,9 +4,10 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
 use crate::cluster::error_lines;
 use crate::cluster::log_levels::{is_fault, is_routine};
+use crate::cluster::rook::daemons::is_of_rook;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::pieces::{Said, has_error_word};
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds};
 use crate::knowledge::{self, Versions};
 use crate::say;
 
@@ -70,6 +71,25 @@ pub(crate) fn errors(said: &[Said]) -> Vec<Vec<Evidence>> {
         errors.into_iter().map(|(_, evidence)| evidence).take(QUOTED).collect()
     };
     sources.into_values().map(quoted).collect()
+}
+
+/// Of many Events, the first source with each reason and known error stands for the others, which are counted.
+pub(crate) fn folded(sources: Vec<Vec<Evidence>>) -> Vec<(Vec<Evidence>, usize)> {
+    let (is_many, mut places) = (sources.len() > OPEN_AT_MOST, BTreeMap::new());
+    let mut all: Vec<(Vec<Evidence>, usize)> = Vec::new();
+    for errors in sources {
+        let key = errors.first().filter(|_| is_many).and_then(|first| {
+            let Source::Event { reason, kind, name } = first.source() else { return None };
+            let meanings = knowledge::all().meanings(&first.excerpt, &first.source().names(), &Versions::new());
+            let known = meanings.first().map(|it| it.message.id.as_str());
+            (!is_of_rook(name)).then(|| (reason.to_owned(), kind.to_owned(), known))
+        });
+        match key.map(|it| *places.entry(it).or_insert(all.len())).and_then(|at| all.get_mut(at)) {
+            Some((_, alike)) => *alike += 1,
+            None => all.push((errors, 0)),
+        }
+    }
+    all
 }
 
 fn is_log(source: Source<'_>) -> bool {

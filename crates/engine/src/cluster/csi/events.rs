@@ -6,6 +6,7 @@ use super::ceph_classes;
 use crate::cluster::names::grouped;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, both};
+use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Claim, Event, Meta, Pod, StorageClass};
 use crate::time;
 
@@ -29,6 +30,13 @@ pub(crate) fn newest_by<'e, K: Ord>(
 ) -> BTreeMap<K, &'e Event> {
     let groups = grouped(events.filter_map(|event| Some((key(event)?, event)))).into_iter();
     groups.filter_map(|(key, all)| Some((key, all.into_iter().rev().max_by_key(|it| it.last_seen())?))).collect()
+}
+
+/// The fact that explains the errors of an object. Objects share a finding only if they share this.
+pub(crate) fn known_error(events: &[&Event]) -> Option<&'static str> {
+    let meanings =
+        events.iter().flat_map(|it| knowledge::all().meanings(&it.message, &[&it.reason], &Versions::default()));
+    meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
 }
 
 /// Namespace and name of what an event is about.

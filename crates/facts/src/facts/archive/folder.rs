@@ -72,7 +72,11 @@ impl Tree {
             Ok(entries) if depth < DIRECTORY_DEPTH && self.count() + entries.len() < ENTRIES => entries,
             // Ignore errors where no layout looks.
             _ if !layout::is_folder_of_one(&below) => return,
-            Ok(_) => return self.cut_off(format!("{below}: too many directories or files to read")),
+            Ok(_) => {
+                return self.cut_off(format!(
+                    "{below}: more than 200,000 files, or directories over 16 levels deep, are not read"
+                ));
+            }
             Err(error) => return self.cut_off(format!("{below}: {error}")),
         };
         for entry in entries {

@@ -25,7 +25,7 @@ pub(super) struct Piece {
 
 #[derive(Debug)]
 pub(super) enum Recognized {
-    Objects(Vec<Value>),
+    Objects(Vec<objects::Object>),
     Table(Table),
     /// `No resources found`, with the namespace if it is named.
     Nothing(Option<String>),

@@ -9,9 +9,10 @@ use super::ceph::Answer;
 use super::command::{Command, PastedCommand};
 use super::cut::{Piece, Recognized};
 use super::events::EventLine;
+use super::objects::Object;
 use super::printed_rows::{self, Rows};
 use super::table::Table;
-use super::{NotReady, Pieces, Said, has_error_word, health, logs, names, said};
+use super::{NotReady, Pieces, Said, has_error_word, health, logs, loose, names, said};
 use crate::facts::layout::{directory_of, list_of};
 use crate::facts::newest::newest;
 use crate::facts::notes::{Format, Notes, PART, PARTIAL, WHOLE};
@@ -24,7 +25,11 @@ const HOME: &str = "rook-ceph";
 /// Data from the pieces, not yet in the tree.
 #[derive(Default)]
 struct Gathered {
-    objects: BTreeMap<(Kind, String), Vec<Value>>,
+    objects: BTreeMap<(Kind, String), Vec<Object>>,
+    /// Of the pods among them: namespace, name and row.
+    pod_objects: Vec<(String, String, Vec<Value>)>,
+    /// What their containers have left.
+    said_by_pods: Vec<Said>,
     rows: BTreeMap<Kind, Rows>,
     events: Vec<EventLine>,
     answers: BTreeMap<CephCommand, Answer>,
@@ -77,11 +82,13 @@ pub(super) fn gather(
             }
             Recognized::Described(described) => {
                 if let Some(pod) = &described.pod {
-                    all.take_objects(std::slice::from_ref(pod), None);
+                    all.take_objects(Object::of(pod).as_slice(), None);
                 }
                 all.take_events(described.events.clone(), None, false);
             }
-            Recognized::Events(events) => all.said.extend(events.iter().filter_map(said::by_event)),
+            Recognized::Events(events) => {
+                all.said.extend(said::current(events.clone()).iter().filter_map(said::by_event))
+            }
             Recognized::MonStatus(_) => {}
             Recognized::Log(text) => logs.push(Log { text, command, file }),
             Recognized::Messages(lines) => {
@@ -120,7 +127,7 @@ pub(super) fn gather(
     }
     all.write(&mut tree, now);
     said.extend(all.events.iter().filter_map(said::by_event));
-    said.extend(all.pod_objects().flat_map(|(_, pod)| said::by_pod(pod)));
+    said.append(&mut all.said_by_pods);
     let mut not_ready = said::failing_pods(all.pods());
     let unwell = not_ready.iter().map(|pod| format!("{} {} {}", pod.name, pod.status, pod.detail)).collect();
     not_ready.append(&mut all.not_ready);
@@ -191,9 +198,9 @@ fn cluster(pieces: &[(String, Piece)]) -> (String, String, String) {
             Recognized::Table(table) => table.names().for_each(|(ns, name)| see(table.kind(), ns, name)),
             Recognized::Described(it) => see(it.kind, &it.ns, &it.name),
             Recognized::Objects(objects) => {
-                for object in objects {
-                    let text = |path| printed::text(object, path);
-                    see(kind_of(object), text("/metadata/namespace"), text("/metadata/name"));
+                for object in objects.iter().map(Object::value) {
+                    let text = |path| printed::text(&object, path);
+                    see(kind_of(&object), text("/metadata/namespace"), text("/metadata/name"));
                 }
             }
             Recognized::Log(text) if logs::is_of_operator(&text.lines().take(200).collect::<Vec<_>>()) => {
@@ -241,9 +248,10 @@ impl Gathered {
         self.coverage.entry(resource).or_insert_with(|| PART.to_owned());
     }
 
-    fn take_objects(&mut self, objects: &[Value], command: Option<&Command>) {
-        let mut seen = BTreeSet::new();
-        for object in objects {
+    fn take_objects(&mut self, objects: &[Object], command: Option<&Command>) {
+        let (mut seen, printer) = (BTreeSet::new(), printed::printer(kinds::POD).ok());
+        for kept in objects {
+            let object = &kept.value();
             let Some(kind) = kind_of(object) else { continue };
             let written = printed::text(object, "/metadata/namespace");
             let ns = if kind.namespaced { self.ns(written, command) } else { String::new() };
@@ -254,7 +262,15 @@ impl Gathered {
             if let Some(answer) = health::of_cluster(object) {
                 self.take_answer(&answer);
             }
-            self.objects.entry((kind, ns)).or_default().push(object.clone());
+            if let Some((_, print)) = printer.as_ref().filter(|_| kind == kinds::POD) {
+                self.pod_objects.push((
+                    ns.clone(),
+                    printed::name(object).to_owned(),
+                    print(object, Timestamp::UNIX_EPOCH),
+                ));
+                self.said_by_pods.extend(said::by_pod(object));
+            }
+            self.objects.entry((kind, ns)).or_default().push(kept.clone());
         }
         seen.into_iter().for_each(|kind| self.cover(kind, command, true));
     }
@@ -266,7 +282,11 @@ impl Gathered {
             }
         }
         table.health().filter_map(|status| health::read(&[status])).for_each(|(answer, _)| self.take_answer(&answer));
-        let Some(kind) = table.kind() else { return };
+        let Some(kind) = table.kind() else {
+            let is_read = command.and_then(Command::kind).is_some_and(|kind| !table.not_ready(kind).is_empty());
+            let faults = table.messages().filter(|it| !is_read && loose::states_fault(it, false));
+            return self.said.extend(faults.map(|it| pasted("text", it)));
+        };
         if kind == kinds::EVENT {
             return self.take_events(table.events(), command, !table.is_cut);
         }
@@ -293,11 +313,14 @@ impl Gathered {
             let is_all = command.is_everywhere || !kind.namespaced;
             rows.whole.insert(if is_all { String::new() } else { home.clone() });
         }
+        let mut places =
+            BTreeMap::from_iter(rows.rows.iter().zip(0..).map(|((ns, name, _), at)| ((ns.clone(), name.clone()), at)));
         for (ns, name, cells) in found {
             let ns = if ns.is_empty() && kind.namespaced { home.clone() } else { ns };
             // The same table may be pasted twice; the later one is newer, and the wider one shows more.
             let unseen = |cells: &[Value]| cells.iter().filter(|cell| cell.is_null()).count();
-            match rows.rows.iter_mut().find(|(of, there, _)| *of == ns && *there == name) {
+            let at = *places.entry((ns.clone(), name.clone())).or_insert(rows.rows.len());
+            match rows.rows.get_mut(at) {
                 Some((.., there)) if unseen(there) < unseen(&cells) => {}
                 Some((.., there)) => *there = cells,
                 None => rows.rows.push((ns, name, cells)),
@@ -309,7 +332,7 @@ impl Gathered {
         if events.is_empty() {
             return;
         }
-        for event in events {
+        for event in said::current(events) {
             let ns = self.ns(&event.ns, command);
             self.events.push(EventLine { ns, ..event });
         }
@@ -366,7 +389,7 @@ impl Gathered {
         // A pod that is known by its maker only has its full name in a table or as an object.
         let pods =
             self.rows.get(&kinds::POD).into_iter().flat_map(|rows| &rows.rows).map(|(ns, name, _)| (ns, name.as_str()));
-        let objects = self.pod_objects().map(|(ns, pod)| (ns, printed::name(pod)));
+        let objects = self.pod_objects.iter().map(|(ns, name, _)| (ns, name.as_str()));
         let mut known = pods.chain(objects).filter(|(of, _)| **of == ns).map(|(_, name)| name);
         let is_made = |pod: &&str| pod.strip_prefix(name).is_some_and(|rest| rest.starts_with('-'));
         let is_maker = maker || name == names::OPERATOR || name == file;
@@ -381,7 +404,7 @@ impl Gathered {
 
     /// A pod that logs is running; nothing else is known about it unless a table lists it.
     fn runs(&mut self, ns: &str, pod: &str) {
-        let is_known = self.pod_objects().any(|(of, it)| of == ns && printed::name(it) == pod);
+        let is_known = self.pod_objects.iter().any(|(of, name, _)| of == ns && name == pod);
         let rows = self.rows.entry(kinds::POD).or_default();
         if is_known || rows.rows.iter().any(|(of, name, _)| of == ns && name == pod) {
             return;
@@ -404,28 +427,19 @@ impl Gathered {
         is_whole && !rows.rows.iter().any(|(ns, name, _)| *ns == self.home && names::is_of_monitor(name))
     }
 
-    /// The pods that were pasted as objects, each with its namespace.
-    fn pod_objects(&self) -> impl Iterator<Item = (&String, &Value)> {
-        let lists = self.objects.iter().filter(|((kind, _), _)| *kind == kinds::POD);
-        lists.flat_map(|((_, ns), pods)| pods.iter().map(move |pod| (ns, pod)))
-    }
-
     /// The namespaces and rows of all pods, those of whole objects first.
     fn pods(&self) -> Vec<(String, Vec<Value>)> {
-        let Ok((_, print)) = printed::printer(kinds::POD) else { return Vec::new() };
-        let mut cells: Vec<_> =
-            self.pod_objects().map(|(ns, pod)| (ns.clone(), print(pod, Timestamp::UNIX_EPOCH))).collect();
-        for (ns, name, row) in self.rows.get(&kinds::POD).into_iter().flat_map(|rows| &rows.rows) {
-            if !cells.iter().any(|(_, there)| there.first().and_then(Value::as_str) == Some(name)) {
-                cells.push((ns.clone(), row.clone()));
-            }
-        }
-        cells
+        let mut names = BTreeSet::from_iter(self.pod_objects.iter().map(|(_, name, _)| name));
+        let rows = self.rows.get(&kinds::POD).into_iter().flat_map(|rows| &rows.rows);
+        let all = self.pod_objects.iter().chain(rows.filter(|(_, name, _)| names.insert(name)));
+        all.map(|(ns, _, row)| (ns.clone(), row.clone())).collect()
     }
 
     fn write(&mut self, tree: &mut Tree, now: Option<Timestamp>) {
         for ((kind, ns), objects) in &self.objects {
-            tree.write(&format!("{}.json", directory_of(*kind, ns)), list_of(objects));
+            let items = Vec::from_iter(objects.iter().map(|it| &*it.json)).join(",");
+            let list = [r#"{"apiVersion":"v1","items":["#, &items, r#"],"kind":"List"}"#].concat();
+            tree.write(&format!("{}.json", directory_of(*kind, ns)), list.into_bytes());
         }
         for (kind, rows) in &self.rows {
             tree.write(&printed_rows::path(*kind), json!(rows).to_string().into_bytes());

@@ -1,5 +1,7 @@
 //! Rewrites the entries of `journalctl -o json` and `-o json-pretty` as its default output. Line numbers stay the same.
 
+use std::borrow::Cow;
+
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
@@ -29,7 +31,7 @@ struct Entry {
     message: Value,
 }
 
-pub(super) fn to_text(text: String) -> String {
+pub(super) fn to_text(text: Cow<'_, str>) -> Cow<'_, str> {
     static SIGNS: Signs = Signs::new(&["\"__REALTIME_TIMESTAMP\""]);
     if !SIGNS.are_in(&text) {
         return text;
@@ -42,7 +44,7 @@ pub(super) fn to_text(text: String) -> String {
         plain.push('\n');
         at += length;
     }
-    plain
+    plain.into()
 }
 
 /// The entry that begins here, and how many lines it spans.

@@ -107,7 +107,7 @@ pub(super) fn program(text: &str) -> Option<&'static str> {
         ("rook-ceph-mds", &["mds.beacon", " mds.0.", "ceph-mds"]),
         ("rook-ceph-mgr", &["mgr[py]", " mgr load ", " mgr.server ", "ceph-mgr"]),
         ("rook-ceph-rgw", &["radosgw", " rgw main:", " beast: "]),
-        ("csi-plugin", &["Req-ID:", "GRPC error", "GRPC call"]),
+        ("csi-plugin", &["Req-ID:", "GRPC error", "GRPC call", " cephcsi.go:", " httpserver.go:", " liveness.go:"]),
         ("kube-ovn-cni", &["cni-server", "kube-ovn-cni"]),
         ("kube-ovn-controller", &["kube-ovn-controller", "ovn-nb"]),
         ("whereabouts", &["whereabouts"]),

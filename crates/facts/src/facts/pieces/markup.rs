@@ -8,11 +8,17 @@ use regex::Regex;
 use super::signs::Signs;
 
 pub(super) fn remove(text: &str) -> String {
-    let text: Cow<'_, str> = match text.is_ascii() {
-        true => text.into(),
-        false => text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(['\u{200b}', '\u{feff}'], "").into(),
-    };
-    text.lines().map(|line| unmarked(unwrapped(unquoted(line.trim_end())))).collect::<Vec<_>>().join("\n")
+    let mut plain = String::with_capacity(text.len() + 1);
+    for line in text.lines() {
+        let line: Cow<'_, str> = match line.is_ascii() {
+            true => line.into(),
+            false => line.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(['\u{200b}', '\u{feff}'], "").into(),
+        };
+        plain.push_str(&unmarked(unwrapped(unquoted(line.trim_end()))));
+        plain.push('\n');
+    }
+    plain.pop();
+    plain
 }
 
 /// A line without the marks inside it: bold, HTML's tags for emphasis, and escapes. A row of stars is a mask or a rule.

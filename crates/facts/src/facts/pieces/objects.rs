@@ -1,5 +1,7 @@
 //! Objects and answers that were printed for programs: `-o yaml`, `-o json`, `--format json`.
 
+use std::sync::Arc;
+
 use serde_json::Value;
 
 use super::ceph::{self, Answer};
@@ -38,6 +40,23 @@ const TOP: [&str; 24] = [
     "snapshotHandle",
     "driver",
 ];
+
+/// An object as JSON text, which takes a tenth of the memory of its parsed form.
+#[derive(Clone, Debug)]
+pub(super) struct Object {
+    pub kind: String,
+    pub json: Arc<str>,
+}
+
+impl Object {
+    pub fn of(value: &Value) -> Option<Self> {
+        Some(Self { kind: value.get("kind")?.as_str()?.to_owned(), json: value.to_string().into() })
+    }
+
+    pub fn value(&self) -> Value {
+        serde_json::from_str(&self.json).unwrap_or_default()
+    }
+}
 
 /// The object starting here, or why it cannot be read, and how many lines it spans.
 pub(super) fn read(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized, String>, usize)> {
@@ -90,16 +109,24 @@ fn found(value: Value, command: Option<&Command>) -> Result<Recognized, String> 
 }
 
 fn objects(text: &str, command: Option<&Command>) -> Result<Recognized, String> {
-    let mut objects = Vec::new();
-    yaml::each_object(text, &mut |object| {
-        objects.push(object);
+    let (mut objects, mut count) = (Vec::new(), 0);
+    let mut take = |value: Value| {
+        count += 1;
+        objects.extend(Object::of(&value));
         Ok(())
-    })?;
+    };
+    if yaml::Cut::of(text).is_none_or(|list| list.each(&mut take).is_err()) {
+        (objects, count) = (Vec::new(), 0);
+        yaml::each_object(text, &mut |value| {
+            count += 1;
+            objects.extend(Object::of(&value));
+            Ok(())
+        })?;
+    }
     // A list without items says that there are none, if it is known of what.
-    if objects.is_empty() && command.is_some_and(|command| command.kind().is_some()) {
+    if count == 0 && command.is_some_and(|command| command.kind().is_some()) {
         return Ok(Recognized::Nothing(None));
     }
-    objects.retain(|object| object.get("kind").is_some_and(Value::is_string));
     if objects.is_empty() { Err(EMPTY.into()) } else { Ok(Recognized::Objects(objects)) }
 }
 
@@ -117,7 +144,7 @@ fn yaml(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized,
     while lines[end - 1].trim().is_empty() {
         end -= 1;
     }
-    Some((objects(&lines[..end].join("\n"), command), end))
+    Some((objects(&[&lines[..end], &[""]].concat().join("\n"), command), end))
 }
 
 fn is_between(line: &str) -> bool {

@@ -1,7 +1,7 @@
 //! Signs of trouble in the pieces themselves: unhealthy pods, warnings, last log lines.
 
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
@@ -11,6 +11,7 @@ use super::skim::shape;
 use super::{NotReady, Said, logs, loose};
 use crate::facts::tables::{self, PodRow};
 use crate::facts::{Table, kinds, printed};
+use crate::knowledge::{self, Versions};
 
 /// Time window for errors that a retrying program still logs.
 const LATELY: SignedDuration = SignedDuration::from_mins(20);
@@ -50,6 +51,27 @@ pub(super) fn is_old(words: &str, end: Option<Timestamp>) -> bool {
     let age = logs::time_of(words).zip(end).map(|(at, end)| end.duration_since(at));
     // More than that is between a line with a year and one without.
     age.is_some_and(|it| (SignedDuration::from_hours(24)..SignedDuration::from_hours(24 * 366)).contains(&it))
+}
+
+/// Without the Warnings that a later one has replaced: about the same object, with the same reason, and with a known cause.
+pub(super) fn current(mut events: Vec<EventLine>) -> Vec<EventLine> {
+    /// The kubelet sends a repeated Event at least this often.
+    const REPEAT: SignedDuration = SignedDuration::from_mins(5);
+    let key = |it: &EventLine| [&it.ns, &it.kind, &it.name, &it.reason].map(String::clone);
+    let mut groups: HashMap<_, Vec<(SignedDuration, String)>> = HashMap::new();
+    for event in events.iter().filter(|it| it.severity == "Warning") {
+        groups.entry(key(event)).or_default().extend(event.last.map(|age| (age, event.message.clone())));
+    }
+    let is_known = |message: &str| {
+        knowledge::all().meanings_in_any_component(message, &Versions::new()).iter().any(|it| !it.message.weak)
+    };
+    let newest = groups.into_iter().filter(|(_, all)| all.len() > 1).filter_map(|(key, mut all)| {
+        all.sort();
+        Some((key, all.into_iter().find(|(_, message)| is_known(message))?.0))
+    });
+    let newest: HashMap<_, SignedDuration> = newest.collect();
+    events.retain(|it| it.last.zip(newest.get(&key(it))).is_none_or(|(age, newest)| age - *newest <= REPEAT));
+    events
 }
 
 pub(super) fn by_event(event: &EventLine) -> Option<Said> {

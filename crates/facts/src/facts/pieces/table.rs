@@ -106,6 +106,13 @@ impl Table {
         self.rows.iter().filter_map(of_row).collect()
     }
 
+    /// The messages of the rows that are not Ready, as Flux and other operators print them.
+    pub fn messages(&self) -> impl Iterator<Item = &str> {
+        let unready =
+            self.rows.iter().filter(|row| self.cell(row, "READY").is_none_or(|it| !it.eq_ignore_ascii_case("true")));
+        unready.flat_map(|row| ["MESSAGE", "STATUS", "REASON", "ERROR"].map(|it| self.cell(row, it))).flatten()
+    }
+
     /// The HEALTH of its CephClusters.
     pub fn health(&self) -> impl Iterator<Item = &str> {
         self.rows.iter().filter_map(|row| self.cell(row, "HEALTH"))

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::csi::mount_hangs::mounts;
 use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::fault::Fault;
+use crate::cluster::sample::in_turns;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::query::Mount;
 use crate::facts::{Fact, Facts, Gap, LogLine, Select, Unknown, both, kinds};
@@ -39,8 +40,8 @@ pub fn is_of_sample(fact: &Fact) -> bool {
 
 /// The errors of a sample of the pods, and the reads that failed. A capture omits applications that work.
 pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s>>, Vec<Unknown>), Gap> {
-    let (mut reads, sample) = (Reads::default(), in_turns(writable(facts)?.into_iter()));
-    let errors = sample.into_iter().filter_map(|(node, mount)| reads.take(of_mount(facts, node, mount)).flatten());
+    let (mut reads, sample) = (Reads::default(), sample(writable(facts)?));
+    let errors = sample.filter_map(|(node, mount)| reads.take(of_mount(facts, node, mount)).flatten());
     let errors = errors.collect();
     let mut gaps = std::mem::take(&mut reads.failed);
     gaps.retain(|it| {
@@ -53,8 +54,7 @@ pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s
 pub(crate) fn coverage(facts: &Facts<'_>) -> Result<(usize, usize), Gap> {
     let all = writable(facts)?;
     let count = all.len();
-    let sample = in_turns(all.into_iter()).into_iter();
-    Ok((sample.filter(|(node, mount)| of_mount(facts, node, mount).is_ok()).count(), count))
+    Ok((sample(all).filter(|(node, mount)| of_mount(facts, node, mount).is_ok()).count(), count))
 }
 
 /// The working, writable mounts with their StorageClasses. Each volume comes once before any comes twice.
@@ -75,13 +75,9 @@ fn writable<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s str, Mounted<'s>)>, Gap> {
     Ok(first.into_iter().chain(further).filter_map(|it| Some((*classes.get(it.1.volume.as_str())?, it))).collect())
 }
 
-/// The first item of each group, then the second of each, up to [`PODS`].
-fn in_turns<'g, T>(items: impl Iterator<Item = (&'g str, T)>) -> Vec<T> {
-    let mut taken = BTreeMap::new();
-    let turn = |(group, item)| (*taken.entry(group).and_modify(|it| *it += 1).or_insert(0_usize), item);
-    let mut turns = Vec::from_iter(items.map(turn));
-    turns.sort_by_key(|(turn, _)| *turn);
-    turns.into_iter().take(PODS).map(|(_, item)| item).collect()
+/// Some of each StorageClass.
+fn sample<T>(items: Vec<(&str, T)>) -> impl Iterator<Item = T> {
+    in_turns(items).into_iter().take(PODS)
 }
 
 fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<LoggedError<'s>>, Gap> {

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::cluster::names::list;
+use crate::cluster::csi::events::subject;
+use crate::cluster::names::some_of;
+use crate::cluster::sample::ListedPods;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, kinds, known};
 use crate::objects::kube::{Claim, Event, Pod};
@@ -22,8 +24,13 @@ pub(crate) fn look<'s>(
     events: impl Iterator<Item = &'s Event>,
     gaps: &mut Vec<Unknown>,
 ) -> Result<Option<Finding>, Gap> {
-    let recent = events.filter(|event| is_of_volume(facts, event));
-    let opened = facts.each(recent, |facts, event| is_stuck(facts, event))?;
+    let recent = Vec::from_iter(events.filter(|event| is_of_volume(facts, event)));
+    let is_of_pod = |event: &Event| event.involved_object.kind == "Pod";
+    let listed = ListedPods::of(facts, recent.iter().filter(|it| is_of_pod(it)).map(|it| subject(it)))?;
+    let opened = facts.each(recent, |facts, event| match listed.get(subject(event)).filter(|_| is_of_pod(event)) {
+        Some(pod) => Ok(pod.status.phase == "Pending"),
+        None => is_stuck(facts, event),
+    })?;
     gaps.extend(opened.blind);
     let stuck: Vec<&Event> = opened.seen.iter().filter(|(_, stuck)| *stuck).map(|(event, _)| *event).collect();
     if stuck.is_empty() {
@@ -54,8 +61,7 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
     let pvcs: BTreeSet<String> = events.iter().filter_map(|event| claim_of(event, rows)).collect();
     let about = &first.involved_object;
     let kind = if about.kind == "Pod" { kinds::POD } else { kinds::CLAIM };
-    let summary =
-        say!("the key management service returns no key for encrypted volumes: {}", list(pvcs.iter().take(4)));
+    let summary = say!("the key management service returns no key for encrypted volumes: {}", some_of(&pvcs, 4));
     let remedy = Remedy::guided(say!("restore the service, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI retries automatically"))
         .step(
             Command::from(Mutation::OpenEditor(Object::new("configmap", &cluster.operator_ns, "rook-ceph-csi-kms-config")))

@@ -1,0 +1,149 @@
+//! More failing objects than a check opens one by one: each keeps its own cause, and the counts are true.
+
+use std::collections::BTreeSet;
+
+use rookdoctor::diagnosis::Diagnosis;
+use rookdoctor::facts::archive::Tree;
+use serde_json::{Value, json};
+
+use crate::fixes::{Fixture, Ran};
+use crate::support::{base, bundle, run};
+
+const HEALTHY: &str = "healthy-classic-podnet";
+const RBD: &str = "rook-ceph.rbd.csi.ceph.com";
+/// Twenty minutes and thirty seconds before the recording.
+const BEGAN: &str = "2024-07-09T07:32:00Z";
+const LATELY: &str = "2024-07-09T07:52:01Z";
+const MANY: usize = 45;
+/// Only the last object has the second error.
+const ERRORS: [&str; 2] = ["rados: ret=-13, Permission denied", "pool not found: pool ID(9) not found in Ceph cluster"];
+
+fn put(tree: &mut Tree, folder: &str, kind: &str, name: &str, mut object: Value) {
+    (object["apiVersion"], object["kind"]) = ("v1".into(), kind.into());
+    object["metadata"] = json!({"name": name, "uid": format!("uid-{name}"), "creationTimestamp": BEGAN});
+    if folder.starts_with("namespaces") {
+        object["metadata"]["namespace"] = "apps".into();
+    }
+    tree.write(&format!("{folder}/{name}.yaml"), object.to_string().into_bytes());
+}
+
+fn warn(tree: &mut Tree, (kind, name): (&str, &str), reason: &str, message: &str) {
+    let event = json!({"involvedObject": {"kind": kind, "namespace": "apps", "name": name}, "type": "Warning",
+        "reason": reason, "message": message, "count": 9, "firstTimestamp": BEGAN, "lastTimestamp": LATELY});
+    put(tree, "namespaces/apps/core/events", "Event", &format!("{name}.1"), event);
+}
+
+fn pod(tree: &mut Tree, name: &str, volumes: Value, (phase, waits): (&str, &str)) {
+    let status = json!({"name": "app", "ready": false, "state": {"waiting": {"reason": waits}}});
+    let ready = json!({"type": "Ready", "status": "False", "lastTransitionTime": BEGAN});
+    let pod = json!({"spec": {"nodeName": "birch-w1", "containers": [{"name": "app", "image": "app:1"}], "volumes": volumes},
+        "status": {"phase": phase, "conditions": [ready], "containerStatuses": [status]}});
+    put(tree, "namespaces/apps/core/pods", "Pod", name, pod);
+}
+
+fn pvc(tree: &mut Tree, name: &str, volume: &str, phase: &str) {
+    let pvc =
+        json!({"spec": {"storageClassName": "rook-ceph-block", "volumeName": volume}, "status": {"phase": phase}});
+    put(tree, "namespaces/apps/core/persistentvolumeclaims", "PersistentVolumeClaim", name, pvc);
+}
+
+fn with_many(add: impl Fn(&mut Tree, &str, &str)) -> Diagnosis {
+    let mut tree = base(HEALTHY);
+    for at in 1..=MANY {
+        let error = format!("rpc error: code = Internal desc = {}", ERRORS[usize::from(at == MANY)]);
+        add(&mut tree, &format!("app-{at:02}"), &error);
+    }
+    run(&bundle(tree))
+}
+
+/// How many of the objects each finding of a check is about.
+fn counts(diagnosis: &Diagnosis, code: &str) -> BTreeSet<usize> {
+    let findings = diagnosis.findings.iter().filter(|it| it.check.code == code);
+    findings.map(|it| it.finding.objects.iter().filter(|it| it.name.starts_with("app-")).count()).collect()
+}
+
+#[test]
+fn every_pod_that_cannot_mount_is_in_the_finding_of_its_own_error() {
+    let diagnosis = with_many(|tree, name, error| {
+        let (data, volume) = (format!("data-{name}"), format!("pvc-{name}"));
+        let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": data}}]);
+        pod(tree, name, volumes, ("Pending", "ContainerCreating"));
+        pvc(tree, &data, &volume, "Bound");
+        let spec = json!({"storageClassName": "rook-ceph-block", "csi": {"driver": RBD}, "claimRef": {"namespace": "apps", "name": data}});
+        let pv = json!({"spec": spec, "status": {"phase": "Bound"}});
+        put(tree, "cluster-scoped-resources/core/persistentvolumes", "PersistentVolume", &volume, pv);
+        warn(
+            tree,
+            ("Pod", name),
+            "FailedMount",
+            &format!("MountVolume.MountDevice failed for volume \"{volume}\" : {error}"),
+        );
+    });
+    assert_eq!(counts(&diagnosis, "CSI011"), [1, MANY - 1].into());
+}
+
+#[test]
+fn every_pending_pvc_is_in_the_finding_of_its_own_error() {
+    let diagnosis = with_many(|tree, name, error| {
+        pvc(tree, name, "", "Pending");
+        warn(
+            tree,
+            ("PersistentVolumeClaim", name),
+            "ProvisioningFailed",
+            &format!("failed to provision volume: {error}"),
+        );
+    });
+    assert_eq!(counts(&diagnosis, "CSI010"), [1, MANY - 1].into());
+}
+
+#[test]
+fn crash_loops_without_a_volume_leave_no_check_unknown() {
+    let diagnosis = with_many(|tree, name, _| {
+        pod(tree, name, json!([]), ("Running", "CrashLoopBackOff"));
+        warn(tree, ("Pod", name), "BackOff", "Back-off restarting failed container app");
+    });
+    let blind = diagnosis.outcomes.iter().filter(|it| !it.blind.is_empty()).map(|it| it.check.code);
+    assert_eq!((Vec::from_iter(blind), diagnosis.roots.len()), (Vec::new(), 0));
+}
+
+/// On two of three nodes, neither driver is registered until its plugin is restarted.
+fn unregistered() -> Fixture {
+    let fixture = Fixture::of(HEALTHY);
+    for node in ["birch-w1", "birch-w2"] {
+        for pod in fixture.double.objects("rook-ceph", "pods").iter().filter(|it| it["spec"]["nodeName"] == node) {
+            let name = pod["metadata"]["name"].as_str().unwrap();
+            let family = name.strip_prefix("csi-").and_then(|it| it.split_once("plugin-"));
+            let Some((family, _)) = family.filter(|(_, rest)| !rest.contains('-')) else { continue };
+            let driver = json!({"name": format!("rook-ceph.{family}.csi.ceph.com"), "nodeID": node});
+            fixture.double.on(&format!("DELETE /api/v1/namespaces/rook-ceph/pods/{name}"), move |cluster| {
+                cluster.edit("", "csinodes", node, |it| {
+                    it["spec"]["drivers"].as_array_mut().unwrap().push(driver.clone())
+                });
+            });
+        }
+        fixture.double.change(|it| it.edit("", "csinodes", node, |it| it["spec"]["drivers"] = json!([])));
+    }
+    fixture
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn one_fault_in_many_places_is_shown_as_one_plan() {
+    let fixture = unregistered();
+    let [short, long] = ["", " -v"].map(|it| fixture.run(&format!("fix CSI006 --dry-run{it}")));
+    let plans = |ran: &Ran| ran.stdout.matches("has not registered").count();
+    assert!(plans(&short) == 1 && short.says("3 more have the same fault and the same plan"), "{short:?}");
+    assert_eq!((plans(&long), short.code), (4, long.code), "{long:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn one_answer_stands_for_the_others_once_the_first_is_fixed() {
+    for (keys, restarts) in [("y\nn\n", 1), ("y\ny\n", 4)] {
+        let fixture = unregistered();
+        let ran = fixture.typed("fix CSI006", keys);
+        let deleted =
+            fixture.double.writes().iter().filter(|it| it.starts_with("DELETE") && it.contains("/pods/")).count();
+        assert!(deleted == restarts && ran.says("Apply the same plan to 3 more"), "{deleted}: {ran:?}");
+    }
+}
