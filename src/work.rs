@@ -180,13 +180,13 @@ impl Work {
             .iter()
             .take(self.done + usize::from(self.is_begun))
             .any(|it| matches!(it.task, Task::Purge { .. }));
-        let wipe = self
-            .steps
-            .iter()
-            .skip(self.done)
-            .map(|it| &it.task)
-            .filter(|it| is_purging && matches!(it, Task::Wipe { .. }));
-        let steps = wipe.cloned().chain(inverses).map(|task| Step { task, guard: None }).collect();
+        let to_wipe = self.steps.iter().skip(self.done).filter(|_| is_purging).flat_map(|it| match &it.task {
+            Task::Wipe { osds } => osds.as_slice(),
+            _ => &[],
+        });
+        // One at a time, as the step is left out for an OSD that still exists.
+        let wipes = to_wipe.map(|it| Task::Wipe { osds: vec![it.clone()] });
+        let steps = wipes.chain(inverses).map(|task| Step { task, guard: None }).collect();
         let does = say!("abort: {}", self.does);
         Self { does, steps, done: 0, is_begun: false, boot_ids: BTreeMap::new(), is_aborted: true, ..self }
     }
@@ -212,5 +212,30 @@ impl Work {
             next: self.steps.get(self.done).map(|it| it.task.text().english()).unwrap_or_default(),
             paused,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::task::Osd;
+    use super::*;
+
+    #[test]
+    fn an_abort_within_a_purge_asks_for_each_disk_by_itself() {
+        let osds = [1, 2].map(|id| Osd { id, ..Osd::default() });
+        let tasks = [Task::Purge { osds: osds.to_vec() }, Task::Wipe { osds: osds.to_vec() }];
+        let work = Work {
+            does: say!(""),
+            user: String::new(),
+            cluster_uid: String::new(),
+            started_at: Timestamp::UNIX_EPOCH,
+            steps: tasks.map(|task| Step { task, guard: None }).into(),
+            done: 0,
+            is_begun: true,
+            boot_ids: BTreeMap::new(),
+            is_aborted: false,
+        };
+        let left = Vec::from_iter(work.aborted().steps.into_iter().map(|it| it.task));
+        assert_eq!(left, osds.map(|it| Task::Wipe { osds: vec![it] }));
     }
 }

@@ -11,6 +11,20 @@ use flate2::write::GzEncoder;
 use super::{print, synthetic};
 
 const SIZES: [usize; 3] = [200, 2_000, 20_000];
+/// The others that read one recording.
+const COMMANDS: [&str; 11] = [
+    "diagnose -v --timeline",
+    "diagnose -o json",
+    "diagnose -o html",
+    "why osd.3",
+    "trace osd.3",
+    "fix",
+    "fix --all --dry-run",
+    "preflight",
+    "drain -l kubernetes.io/hostname --dry-run",
+    "retire osd.3 --dry-run",
+    "shutdown --dry-run",
+];
 const PROGRAM: &str = env!("CARGO_BIN_EXE_kubectl-rookdoctor");
 /// How many OSDs a written recording has.
 const OSDS: &str = "ROOKDOCTOR_BENCH_OSDS";
@@ -33,6 +47,11 @@ pub fn compare() {
         for view in ["volumes", "osds", "space"] {
             measure(&format!("{osds} OSDs"), &format!("top {view}"), &["top", view, "--bundle", &recording]);
         }
+        for command in COMMANDS {
+            let args = Vec::from_iter(command.split(' ').chain(["--bundle", &recording]));
+            measure(&format!("{osds} OSDs"), command, &args);
+        }
+        measure(&format!("{osds} OSDs"), "postmortem", &["postmortem", &recording, &path("later.tar.gz")]);
         measure(&format!("{osds} OSDs"), "diff", &["diff", &recording, &path("later.tar.gz")]);
         serve(osds, &recording, &path("config"), &path("captured.tar.gz"));
     }

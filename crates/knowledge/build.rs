@@ -7,9 +7,6 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
 
-use flate2::Compression;
-use flate2::bufread::DeflateEncoder;
-
 // The program reads parts of an entry that the index has no use for.
 #[allow(dead_code)]
 #[path = "src/knowledge/files.rs"]
@@ -38,7 +35,7 @@ fn write_index() -> Result<(), Box<dyn Error>> {
     for entry in files::read(Path::new(DIRECTORY))? {
         writeln!(index, "{}\t{}\t{}\t{}", entry.list, entry.id, entry.anchor(), entry.value)?;
     }
-    write_compressed("knowledge.tsv.deflate", &index)
+    write_compressed("knowledge.tsv.lz4", &index)
 }
 
 /// The `.po` files, separated by NUL. `src/lang/catalogue.rs` reads them.
@@ -46,14 +43,11 @@ fn write_catalogue() -> Result<(), Box<dyn Error>> {
     let mut paths = fs::read_dir(CHINESE)?.map(|it| Ok(it?.path())).collect::<io::Result<Vec<_>>>()?;
     paths.retain(|it| it.extension().is_some_and(|it| it == "po"));
     paths.sort();
-    write_compressed("zh.po.deflate", &paths.iter().map(fs::read_to_string).collect::<io::Result<Vec<_>>>()?.join("\0"))
+    write_compressed("zh.po.lz4", &paths.iter().map(fs::read_to_string).collect::<io::Result<Vec<_>>>()?.join("\0"))
 }
 
 fn write_compressed(name: &str, text: &str) -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(env::var_os("OUT_DIR").ok_or("OUT_DIR is not set")?);
-    io::copy(
-        &mut DeflateEncoder::new(text.as_bytes(), Compression::default()),
-        &mut fs::File::create(out.join(name))?,
-    )?;
+    fs::write(out.join(name), lz4_flex::compress_prepend_size(text.as_bytes()))?;
     Ok(())
 }

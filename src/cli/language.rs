@@ -20,6 +20,9 @@ pub(super) fn of_help(args: &[OsString]) -> Lang {
 
 /// With the descriptions of all its commands and flags translated.
 pub(super) fn translated(mut command: Command, lang: Lang) -> Command {
+    if lang == Lang::English {
+        return command;
+    }
     let translate = |text: &StyledStr| phrase(&text.to_string()).told(lang);
     if let Some(about) = command.get_about().map(translate) {
         command = command.about(about);

@@ -357,7 +357,7 @@ async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Plac
         }
     }
     let unattended = Fix { yes: true, ..flags.clone() };
-    for (_, group) in groups {
+    for (shape, group) in groups {
         let others = Vec::from_iter(group.iter().skip(1).map(|(_, placed)| *placed));
         for (at, (diagnosis, placed)) in group.into_iter().enumerate() {
             if at == 1 && is_preview(session, flags) {
@@ -367,8 +367,10 @@ async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Plac
             if at == 1 && !alike::are_confirmed(session, &others).await? {
                 return Ok(Exit::FixNotApplied);
             }
-            match one(session, if at == 0 { flags } else { &unattended }, diagnosis, placed, answers.of(placed)).await?
-            {
+            // A plan that has changed since the answer needs one of its own.
+            let answers = answers.of(placed);
+            let is_confirmed = at > 0 && Shape::of(session, flags, (diagnosis, placed), &answers).await? == shape;
+            match one(session, if is_confirmed { &unattended } else { flags }, diagnosis, placed, answers).await? {
                 Went::Fixed => {}
                 Went::ByHand if flags.dry_run.is_some() => {}
                 // Only a plan that has helped is offered for the others.

@@ -6,18 +6,23 @@ const NO_BREAK_SPACE: char = '\u{a0}';
 
 /// The code blocks of YAML in a Markdown text, as documents. `None` if it has none.
 pub(super) fn in_fences(text: &str) -> Option<String> {
+    let info = |line: &str| line.strip_prefix("```").or(line.strip_prefix("~~~")).map(str::to_lowercase);
+    // In YAML, a fence can only be indented text.
+    text.lines().find_map(info)?;
+    // The indent of the open block, and whether it is YAML.
     let (mut block, mut has_yaml, mut yaml) = (None, false, String::new());
     for line in text.lines() {
-        // In YAML, a fence can only be indented text.
-        let language = line.strip_prefix("```").or(line.strip_prefix("~~~")).map(|it| it.trim_matches(['`', '~', ' ']));
-        block = match (language, block) {
-            (Some(language), None) => Some(["", "yaml", "yml", "json"].contains(&language.to_lowercase().as_str())),
-            (Some(_), Some(_)) => None,
-            (None, _) => block,
-        };
-        if block == Some(true) {
-            has_yaml = true;
-            yaml.push_str(if language.is_some() { "---" } else { line });
+        let indent = line.len() - line.trim_start_matches(' ').len();
+        match (info(&line[indent..]), block) {
+            (Some(info), None) => {
+                let language = info.split(|it: char| !it.is_alphanumeric()).find(|it| !it.is_empty());
+                let is_yaml = language.is_none_or(|it| ["yaml", "yml", "json"].contains(&it));
+                (block, has_yaml) = (Some((indent, is_yaml)), has_yaml || is_yaml);
+                yaml.push_str(if is_yaml { "---" } else { "" });
+            }
+            (Some(_), Some((own, _))) if indent <= own => block = None,
+            (_, Some((own, true))) => yaml.push_str(&line[indent.min(own)..]),
+            _ => {}
         }
         yaml.push('\n');
     }
@@ -46,6 +51,8 @@ mod tests {
     fn only_the_blocks_of_yaml_stay() {
         let text = "Mine:\n```yaml\na: 1\n```\n```console\n$ ls\n```\n```\nb: 2\n```\n";
         assert_eq!(in_fences(text).unwrap(), "\n---\na: 1\n\n\n\n\n---\nb: 2\n\n");
+        let text = "```yaml title=a\na: 1\n```\n1. Then:\n   ```yaml\n   b:\n     c: 2\n   ```\n";
+        assert_eq!(in_fences(text).unwrap(), "---\na: 1\n\n\n---\nb:\n  c: 2\n\n");
         assert_eq!(in_fences("readme: |\n  ```\n  a\n  ```\n"), None);
     }
 

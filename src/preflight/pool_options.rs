@@ -4,7 +4,6 @@ use super::Reason;
 use super::alone::pools;
 use super::fields::is_open;
 use super::files::Manifest;
-use super::spelling::is_typo_of;
 use crate::check::Severity;
 use crate::say;
 
@@ -29,7 +28,9 @@ pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
 fn fault(manifest: &Manifest, pointer: &str) -> Option<Reason> {
     let name =
         pointer.rsplit('/').next().filter(|it| !is_open(it) && OPTIONS.split_whitespace().all(|own| own != *it))?;
-    let is_meant = |it: &&str| is_typo_of(&name.replace(['_', '-'], ""), &it.replace(['_', '-'], ""));
+    let plain = |name: &str| name.replace(['_', '-'], "").to_lowercase();
+    // Two letters turn max into min.
+    let is_meant = |it: &&str| strsim::damerau_levenshtein(&plain(name), &plain(it)) <= 1;
     let at = |summary| Reason::at(manifest, pointer, summary);
     Some(match OPTIONS.split_whitespace().filter(is_meant).min_by_key(|it| strsim::levenshtein(name, it)) {
         Some(meant) => at(say!("a pool has no option {}, and Rook only logs the error: did you mean {}?", name, meant)),

@@ -96,7 +96,7 @@ impl Runner<'_> {
         loop {
             self.lease.keep(self.live).await?;
             // Nodes that are rebooting fail the guard.
-            let next = if work.boot_ids.is_empty() {
+            let next = if work.boot_ids.is_empty() || self.reboot_command.is_none() {
                 self.ask(|facts| Ok((step.next(facts)?, misplaced(facts, moves_data)?))).await
             } else {
                 Ok((Next::Person, 0))

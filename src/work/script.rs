@@ -9,6 +9,7 @@ use crate::clean::sentence;
 use crate::cluster::rook::operator::DO_NOT_RECONCILE;
 use crate::cure::commands::ceph_command;
 use crate::facts::Cluster;
+use crate::facts::live::IN_MON;
 use crate::fix::Condition;
 use crate::shell::quoted;
 
@@ -22,11 +23,27 @@ pub(crate) fn script(plan: &Proposal, cluster: &Cluster) -> String {
         plan.notes.iter().chain(plan.risks.iter().map(|(_, it)| it)).map(|it| comment(format!("! {}", it.english()))),
     );
     lines.push("set -euo pipefail".into());
+    lines.extend(ceph_function(&cluster.ns));
     for (at, step) in plan.steps.iter().enumerate() {
         lines.extend([String::new(), comment(format!("{}. {}", at + 1, step.task.text().english()))]);
         lines.extend(commands(step, cluster));
     }
     lines.join("\n") + "\n"
+}
+
+/// It runs in a mon, as the operator is stopped for some steps and there may be no toolbox.
+fn ceph_function(ns: &str) -> [String; 5] {
+    let running = "-l app=rook-ceph-mon,mon_canary!=true --field-selector status.phase=Running";
+    [
+        "ceph() {".into(),
+        "  local mon".into(),
+        format!("  mon=$(kubectl -n {ns} get pod {running} -o name | sed -n 1p)"),
+        format!(
+            "  kubectl -n {ns} exec \"$mon\" -c mon -- sh -c {} ceph ceph --connect-timeout=15 \"$@\"",
+            quoted(IN_MON)
+        ),
+        "}".into(),
+    ]
 }
 
 fn words(all: impl IntoIterator<Item = impl AsRef<str>>) -> String {
@@ -57,7 +74,9 @@ fn if_same(osd: &Osd, cluster: &Cluster, words: &str) -> [String; 2] {
     [is_same(osd, cluster), ceph_command(cluster, words)]
 }
 
+/// They call a plain `ceph`, as those for an external cluster do.
 pub(crate) fn commands(Step { task, guard }: &Step, cluster: &Cluster) -> Vec<String> {
+    let cluster = &Cluster { external: true, ..cluster.clone() };
     let (ns, ceph) = (&cluster.ns, |words: String| ceph_command(cluster, &words));
     let verb = |set: &bool| if *set { "set" } else { "unset" };
     let own = match task {

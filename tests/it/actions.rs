@@ -619,9 +619,9 @@ fn edit_of_a_pool_warns_of_the_limits_that_were_relaxed_in_ceph() {
         (json!({"parameters": {"min_size": "3"}}), "no file", "Rook then restores"),
         (quota("1Ti"), "no file", "none"),
         (json!({}), "no file", "none"),
-        (quota("1Ti"), "pool_ls_detail", "if the quota"),
+        (quota("1Ti"), "pool_ls_detail", "Rook then reconciles"),
         (json!({}), "pool_ls_detail", "none"),
-        (json!({}), POOLS, "if the quota"),
+        (json!({}), POOLS, "Rook then reconciles"),
     ] {
         let warning = warning(spec.clone(), unreadable);
         assert!(warning.starts_with(expected), "{spec} without {unreadable}: {warning}");

@@ -52,7 +52,8 @@ fn pastes_report_the_faults_that_they_state() {
     assert_eq!(all.len(), fs::read_dir(&pastes).unwrap().count() - 1, "a paste has no expectation");
     for (name, expected) in all {
         let path = pastes.join(format!("{name}.txt"));
-        let (report, screen) = (report(&path), screen(&path));
+        let has_text = !expected.says.is_empty() || !expected.never.is_empty();
+        let (report, screen) = (report(&path), if has_text { screen(&path) } else { String::new() });
         assert_eq!(faults(&report), expected.codes, "{name}: {screen:.1500}");
         assert_eq!(
             report["exitCode"],

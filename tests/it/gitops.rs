@@ -410,6 +410,7 @@ fn mistakes_beside_the_first_field_are_found() {
     let pool = |name: &str| format!("{POOL}  parameters: {{{name}: none}}\n");
     check("-f", &[("a.yaml", &pool("compression_mod"))], NO, &["a.yaml:6", "did you mean compression_mode?"]);
     check("-f", &[("a.yaml", &pool("compression_mode"))], YES, &[]);
+    check("-f", &[("a.yaml", &pool("max_size"))], YES, &["no pool option max_size"]);
     let network = |more: &str| {
         format!("{CLUSTER}  network: {{provider: host, addressRanges: {{public: ['fd00::/64']}}{more}}}\n")
     };
@@ -435,6 +436,12 @@ fn a_nad_of_applications_needs_only_to_be_valid() {
     };
     let without_address = r#""type": "macvlan", "ipam": {"type": "static"}"#;
     check("-f", &[("a.yaml", &nad("printers", without_address))], YES, &[]);
+    check(
+        "-f",
+        &[("a.yaml", &nad("printers", &without_address.replace("static", "whereabouts")))],
+        CRITICAL,
+        &["no subnet"],
+    );
     check("-f", &[("a.yaml", &nad("storage", without_address))], CRITICAL, &["no addresses"]);
     check("-f", &[("a.yaml", &nad("printers", r#""type": "macvlan", "mode": "l2""#))], CRITICAL, &["has no mode"]);
 }

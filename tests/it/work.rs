@@ -239,6 +239,17 @@ fn what_cannot_end_well_or_is_not_confirmed_changes_nothing() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn a_script_does_not_need_the_operator_that_it_stops() {
+    let fixture = serve(capture(FOUR_NODES));
+    for command in ["shutdown", RETIRE] {
+        let script = fixture.run(&format!("{command} --script")).stdout;
+        assert!(script.contains("\nceph osd ") && !script.contains("exec deploy/rook-ceph-operator"), "{script}");
+        assert!(std::process::Command::new("bash").args(["-n", "-c", &script]).status().unwrap().success(), "{script}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_missing_permission_is_found_before_the_first_write() {
     let fixture = serve(capture(FOUR_NODES));
     fixture.double.deny("create", "pods/eviction");

@@ -1,17 +1,15 @@
 //! The texts that `build.rs` has compressed.
 
-use flate2::bufread::DeflateDecoder;
-
 /// The built-in facts as one text.
 pub fn knowledge() -> String {
-    inflate(include_bytes!(concat!(env!("OUT_DIR"), "/knowledge.tsv.deflate")))
+    unpack(include_bytes!(concat!(env!("OUT_DIR"), "/knowledge.tsv.lz4")))
 }
 
 pub(crate) fn chinese() -> String {
-    inflate(include_bytes!(concat!(env!("OUT_DIR"), "/zh.po.deflate")))
+    unpack(include_bytes!(concat!(env!("OUT_DIR"), "/zh.po.lz4")))
 }
 
-fn inflate(compressed: &[u8]) -> String {
+fn unpack(compressed: &[u8]) -> String {
     // They are part of the program; tests read both.
-    std::io::read_to_string(DeflateDecoder::new(compressed)).unwrap_or_default()
+    lz4_flex::decompress_size_prepended(compressed).ok().and_then(|it| String::from_utf8(it).ok()).unwrap_or_default()
 }

@@ -20,11 +20,9 @@ mod run;
 mod site;
 mod validate;
 
-use std::collections::BTreeSet;
 use std::sync::{LazyLock, Once};
 use std::thread;
 
-use aho_corasick::{AhoCorasick, MatchKind};
 use serde::Deserialize;
 
 use crate::lang::Text;
@@ -33,7 +31,7 @@ pub use condition::{Change, Condition, Subject, filled};
 pub use failures::{Failure, Step};
 pub use files::FileError;
 pub use health::{health_code, health_message};
-use index::LazyMessage;
+use index::{Anchors, LazyList, LazyMessage};
 pub use look::{Field, Look};
 pub use options::{Choice, Mclock, choices};
 pub use pattern::{Pattern, Sentence, Words};
@@ -228,15 +226,15 @@ pub struct Fault {
 #[derive(Default)]
 pub struct Knowledge {
     messages: Vec<LazyMessage>,
-    failures: Vec<Failure>,
-    objects: Vec<Origin>,
-    settings: Vec<Setting>,
+    failures: LazyList<Failure>,
+    objects: LazyList<Origin>,
+    settings: LazyList<Setting>,
     faults: Vec<Fault>,
     options: Vec<Choice>,
     normal: Vec<Pattern>,
     /// Finds the literal text of each message, in order, and of routine messages.
-    said: Option<AhoCorasick>,
-    routine: Option<AhoCorasick>,
+    said: Anchors,
+    routine: Anchors,
 }
 
 /// Everything, loaded on first use.
@@ -246,16 +244,16 @@ pub fn all() -> &'static Knowledge {
         for record in site::with_built_in() {
             match record.list {
                 "messages" => all.messages.push(LazyMessage::new(record)),
-                "failures" => all.failures.extend(record.parse::<Failure>()),
-                "objects" => all.objects.extend(record.parse::<Origin>()),
-                "settings" => all.settings.extend(record.parse::<Setting>()),
+                "failures" => all.failures.records.push(record),
+                "objects" => all.objects.records.push(record),
+                "settings" => all.settings.records.push(record),
                 "faults" => all.faults.extend(record.parse::<Fault>()),
                 "options" => all.options.extend(record.parse::<Choice>()),
                 _ => all.normal.extend(record.parse::<Pattern>()),
             }
         }
-        all.said = index(all.messages.iter().map(|it| it.record.anchor));
-        all.routine = index(all.normal.iter().map(Pattern::anchor));
+        all.said = Anchors::new(all.messages.iter().map(|it| it.record.anchor));
+        all.routine = Anchors::new(all.normal.iter().map(Pattern::anchor));
         all
     });
     &ALL
@@ -265,17 +263,6 @@ pub fn all() -> &'static Knowledge {
 pub fn prepare() {
     static BEGUN: Once = Once::new();
     BEGUN.call_once(|| drop(thread::Builder::new().spawn(all)));
-}
-
-/// Finds each of these strings, ignoring case.
-fn index<'w>(words: impl Iterator<Item = &'w str>) -> Option<AhoCorasick> {
-    AhoCorasick::builder().ascii_case_insensitive(true).match_kind(MatchKind::Standard).build(words).ok()
-}
-
-/// Which of them a line has.
-fn words_in(index: Option<&AhoCorasick>, line: &str) -> BTreeSet<usize> {
-    let found = index.into_iter().flat_map(|index| index.find_overlapping_iter(line));
-    found.map(|found| found.pattern().as_usize()).collect()
 }
 
 /// A message that was recognised.
@@ -326,7 +313,7 @@ impl Knowledge {
 
     fn matches(&'static self, line: &str, applies: &dyn Fn(&Message) -> bool, versions: &Versions) -> Vec<Meaning> {
         let line = first_complaints(&line.replace("\\\"", "\"")).into_owned();
-        let candidates = words_in(self.said.as_ref(), &line);
+        let candidates = self.said.in_line(&line);
         if candidates.is_empty() {
             return Vec::new();
         }
@@ -404,9 +391,7 @@ impl Knowledge {
         let starts = ["\n", "\\n", "; ", ", "].into_iter().flat_map(|it| after.split(it).skip(1));
         let has_further_error =
             starts.into_iter().any(|it| it.split([' ', ':']).take(2).any(|it| ["error", "failed"].contains(&it)));
-        !before.contains("exit status")
-            && !has_further_error
-            && !words_in(self.said.as_ref(), &rest).into_iter().any(is_known)
+        !before.contains("exit status") && !has_further_error && !self.said.in_line(&rest).into_iter().any(is_known)
     }
 
     /// A message may contain routine text as well as its reason.
@@ -416,7 +401,7 @@ impl Knowledge {
 
     /// Routine patterns that may be in a line.
     fn routine_in(&self, line: &str) -> impl Iterator<Item = &Pattern> {
-        words_in(self.routine.as_ref(), line).into_iter().filter_map(|at| self.normal.get(at))
+        self.routine.in_line(line).into_iter().filter_map(|at| self.normal.get(at))
     }
 }
 

@@ -50,6 +50,7 @@ use crate::lock;
 pub use api::chain;
 pub use connect::{ConnectError, Known, Options, chosen, connect, connect_to_read, known};
 pub use discovery::Resource;
+pub use exec_targets::IN_MON;
 pub use followed::Followed;
 pub use record::{Line, Lines};
 pub use write::{Permission, Write, Written};

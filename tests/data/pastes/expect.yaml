@@ -108,3 +108,5 @@ event-replaced-by-a-later-one: {codes: [NODE019], says: [is not valid JSON], nev
 flux-message-in-a-table: {codes: [NODE019], says: [created by hand or by another release, label clusterrolebinding rook-ceph-global]}
 csi-user-without-osd-cap: {codes: [CSI026], says: [client.csi-cephfs-node has no osd cap]}
 csi-user-with-its-caps: {codes: []}
+event-followed-by-its-symptom: {codes: [NODE019], says: [Module rbd not found], never: [cause not established]}
+csi-user-with-wrapped-caps: {codes: []}

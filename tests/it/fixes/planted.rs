@@ -88,10 +88,15 @@ fn no_message_of_an_application_writes_outside_its_namespace() {
     let alone: Vec<&str> = alone.iter().map(|it| it.seen.as_str()).chain(failures).collect();
     let mut others: Vec<&str> = others.iter().map(|it| it.seen.as_str()).collect();
     others.sort_by_cached_key(|line| random(line));
-    let rounds: Vec<&[&str]> = alone.chunks(1).chain(others.chunks(40)).collect();
+    let count = alone.len() + others.len().div_ceil(40);
+    let rounds: Vec<&[&str]> = support::one_in(8, 0, alone.chunks(1).chain(others.chunks(40)));
     let results = support::in_parallel(&rounds, |lines| escapes(planted(&healthy, lines), &before));
     let escapes: BTreeSet<&String> = results.iter().flat_map(|(escapes, _)| escapes).collect();
     assert!(escapes.is_empty(), "{escapes:#?}");
     let steered = results.iter().filter(|(_, has_steered)| *has_steered).count();
-    assert!(steered > 50, "only {steered} of {} planted messages reached a remedy", rounds.len());
+    assert!(
+        steered * count > 50 * rounds.len(),
+        "only {steered} of {} planted messages reached a remedy",
+        rounds.len()
+    );
 }

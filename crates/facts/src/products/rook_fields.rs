@@ -7,8 +7,10 @@ use serde_json::{Map, Value, json};
 use crate::products::version::minor;
 use crate::yaml;
 
+const TEXT: &str = include_str!("rook-fields.yaml");
+
 static TABLE: LazyLock<Map<String, Value>> = LazyLock::new(|| {
-    let documents = yaml::documents(include_bytes!("rook-fields.yaml")).unwrap_or_default();
+    let documents = yaml::documents(TEXT.as_bytes()).unwrap_or_default();
     documents.into_iter().next().and_then(|table| table.as_object().cloned()).unwrap_or_default()
 });
 
@@ -19,7 +21,8 @@ const REQUIRED: &str = "(required)";
 
 /// Whether the table covers this release of Rook.
 pub fn covers(release: &str) -> bool {
-    let bound = |at: usize| TABLE.get(RELEASES)?.get(at)?.as_str().and_then(minor);
+    let bounds = top_level().find(|(key, _)| *key == RELEASES).map_or("", |(_, it)| it.trim_matches([' ', '[', ']']));
+    let bound = |at: usize| bounds.split(", ").nth(at).and_then(minor);
     minor(release).is_some_and(|release| bound(0) <= Some(release) && Some(release) <= bound(1))
 }
 
@@ -39,7 +42,12 @@ pub fn schema(group: &str, kind: &str) -> Option<Value> {
 
 /// The releases that have a kind, in the table's notation: empty if all have it.
 pub fn releases_of(group: &str, kind: &str) -> Option<&'static str> {
-    entry(group, kind).map(|(releases, _)| releases)
+    top_level().map(|(key, _)| split(key)).find(|(name, _)| name.split_once('.') == Some((kind, group))).map(|it| it.1)
+}
+
+/// The keys with the rest of their lines. A diagnosis needs no more, and to parse the table would add a tenth to its work.
+fn top_level() -> impl Iterator<Item = (&'static str, &'static str)> {
+    TEXT.lines().filter(|it| it.starts_with(char::is_alphabetic)).filter_map(|it| it.split_once(':'))
 }
 
 fn entry(group: &str, kind: &str) -> Option<(&'static str, &'static Value)> {

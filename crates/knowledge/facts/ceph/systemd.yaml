@@ -44,7 +44,7 @@ messages:
   means: /etc/pve/ceph.conf names mons, and they have no quorum or no longer exist
   cure: 'Start the mons that mon_host names, until more than half of them run and reach each other. Keep that file and the stores of the mons if the cluster has ever held data. Only if it has not, they are left from an earlier attempt, and can be removed.'
   run:
-  - {reads: 'grep -E "mon_host|^\[mon" /etc/pve/ceph.conf', on: 'that host'}
-  - {reads: 'systemctl status ceph-mon.target', on: 'each host with a mon'}
+  - {reads: 'grep mon /etc/pve/ceph.conf', on: 'that host'}
+  - {reads: 'systemctl list-units --all "ceph-mon@*"', on: 'each host with a mon'}
   seen: 'Could not connect to ceph cluster despite configured monitors'
   source: https://github.com/proxmox/pve-manager/blob/master/PVE/API2/Ceph/MON.pm

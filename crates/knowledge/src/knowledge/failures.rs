@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn no_failure_is_hidden_by_an_earlier_one() {
         assert!(all().failures.len() > 70);
-        for failure in &all().failures {
+        for failure in all().failures() {
             let found = failure.step.failure(&failure.seen);
             assert!(found.is_some_and(|found| std::ptr::eq(found, failure)), "{}: {found:?}", failure.seen);
         }

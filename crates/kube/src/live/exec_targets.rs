@@ -3,7 +3,7 @@
 use crate::facts::Cluster;
 
 /// `$@` is the command. The keyring of a monitor holds the administrator's key beside its own.
-const IN_MON: &str =
+pub const IN_MON: &str =
     r#"unset CEPH_ARGS; exec "$@" -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST""#;
 /// The user of an external cluster is the section of the operator's configuration. `$1` is its path.
 const IN_OPERATOR_EXTERNAL: &str =

@@ -7,6 +7,7 @@ use crate::checks::csi::delete_pods;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::cluster::csi::events::{current, newest_by};
 use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::sample::left_out;
 use crate::cluster::unread::is_unavailable;
 use crate::cure::kept_away::{Reason, awaited, reason, stranded};
 use crate::cure::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, socket, wanted};
@@ -130,10 +131,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             moved.entry(directory).or_default().push((suspect, [how, waits]));
             continue;
         }
-        // A node that was not opened is like those of its driver that were.
-        let mut groups = moved.values_mut().filter(|_| is_many && (log.is_none() || suspect.host.is_none()));
-        if let Some(group) = groups.find(|it| it[0].0.driver == suspect.driver) {
-            group.push((suspect, group[0].1.clone()));
+        // A node that was not opened is like those of its driver that were, if these are all alike.
+        let is_unread = is_many && (log.is_none() || suspect.host.is_none());
+        if let Some(group) = moved.values_mut().find(|it| is_unread && it[0].0.driver == suspect.driver) {
+            if suspect.row.is_none_or(|it| it.has_started_within(time::FIRST_RETRIES * 2)) || !findings.is_empty() {
+                gaps.push(left_out(kinds::NODE, ("", suspect.node)));
+            } else {
+                group.push((suspect, group[0].1.clone()));
+            }
             continue;
         }
         // Only its directory makes such a pod a suspect. One that has just restarted is about to register.

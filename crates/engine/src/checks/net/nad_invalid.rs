@@ -7,7 +7,7 @@ use crate::check::{Answered, Finding, Remedy, Severity, Text};
 use crate::cluster::net::networks::StorageNetwork;
 use crate::cure::net::last_applied;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::objects::multus::{NetworkAttachment, Plugin};
+use crate::objects::multus::{Ipam, NetworkAttachment, Plugin};
 use crate::say;
 
 check! {
@@ -82,7 +82,7 @@ fn rejection(attachment: &NetworkAttachment) -> Option<Fault> {
                 say!("plugin {} of its list has no type", number),
                 say!("Set the type of that plugin in spec.config"),
             )),
-            (kind, _) => mode_fault(kind, &plugin.mode),
+            (kind, _) => mode_fault(kind, &plugin.mode).or_else(|| range_fault(&plugin.ipam)),
         }),
     }
 }
@@ -114,12 +114,19 @@ fn address_fault(plugin: &Plugin) -> Option<Fault> {
         "static" => {
             Some((say!("the static ipam gives every daemon the same address, {}", fixed.join(", ")), with_ipam()))
         }
-        "host-local" | "whereabouts" if ipam.subnets().is_empty() && !ipam.is_masked() => Some((
-            say!("the {} ipam has no subnet that can be parsed", ipam.kind),
-            say!("Set the ipam range as a subnet in spec.config, such as 192.168.20.0/24"),
-        )),
         _ => None,
     }
+}
+
+fn range_fault(ipam: &Ipam) -> Option<Fault> {
+    let lacks_one =
+        ["host-local", "whereabouts"].contains(&&*ipam.kind) && ipam.subnets().is_empty() && !ipam.is_masked();
+    lacks_one.then(|| {
+        (
+            say!("the {} ipam has no subnet that can be parsed", ipam.kind),
+            say!("Set the ipam range as a subnet in spec.config, such as 192.168.20.0/24"),
+        )
+    })
 }
 
 /// The first of the modes is the usual one.

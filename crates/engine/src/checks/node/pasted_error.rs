@@ -73,7 +73,7 @@ pub(crate) fn errors(said: &[Said]) -> Vec<Vec<Evidence>> {
     sources.into_values().map(quoted).collect()
 }
 
-/// Of many Events, the first source with each reason and known error stands for the others, which are counted.
+/// Of many Events, the first source with each reason and error stands for the others, which are counted.
 pub(crate) fn folded(sources: Vec<Vec<Evidence>>) -> Vec<(Vec<Evidence>, usize)> {
     let (is_many, mut places) = (sources.len() > OPEN_AT_MOST, BTreeMap::new());
     let mut all: Vec<(Vec<Evidence>, usize)> = Vec::new();
@@ -81,7 +81,8 @@ pub(crate) fn folded(sources: Vec<Vec<Evidence>>) -> Vec<(Vec<Evidence>, usize)>
         let key = errors.first().filter(|_| is_many).and_then(|first| {
             let Source::Event { reason, kind, name } = first.source() else { return None };
             let meanings = knowledge::all().meanings(&first.excerpt, &first.source().names(), &Versions::new());
-            let known = meanings.first().map(|it| it.message.id.as_str());
+            let known = meanings.first().map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.clone());
+            let known = known.unwrap_or_else(|| error_lines::shape(&first.excerpt.replace(name, "")));
             (!is_of_rook(name)).then(|| (reason.to_owned(), kind.to_owned(), known))
         });
         match key.map(|it| *places.entry(it).or_insert(all.len())).and_then(|at| all.get_mut(at)) {

@@ -63,7 +63,11 @@ pub(super) fn current(mut events: Vec<EventLine>) -> Vec<EventLine> {
         groups.entry(key(event)).or_default().extend(event.last.map(|age| (age, event.message.clone())));
     }
     let is_known = |message: &str| {
-        knowledge::all().meanings_in_any_component(message, &Versions::new()).iter().any(|it| !it.message.weak)
+        knowledge::all()
+            .meanings_in_any_component(message, &Versions::new())
+            .iter()
+            .map(|it| it.message)
+            .any(|it| !it.weak && !it.follows && it.conditions.is_empty())
     };
     let newest = groups.into_iter().filter(|(_, all)| all.len() > 1).filter_map(|(key, mut all)| {
         all.sort();
