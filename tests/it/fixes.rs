@@ -313,8 +313,7 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
     each_case(|case| {
         let writes = &lifecycle::of(case).writes;
         let own = |write: &String| write.contains("/leases") || write.contains("/events");
-        let changes = writes.iter().enumerate().filter(|(_, write)| !own(write));
-        for (at, _) in support::one_in(4, case.name.len(), changes) {
+        for (at, _) in writes.iter().enumerate().filter(|(_, write)| !own(write)) {
             let fixture = Fixture::healing(case);
             assert!(fixture.killed_after(at, &format!("fix {} --yes", case.fix)), "{}: write {at}", case.name);
             let again = match fixture.unfinished() {

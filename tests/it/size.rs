@@ -131,7 +131,7 @@ fn unregistered() -> Fixture {
 fn one_fault_in_many_places_is_shown_as_one_plan() {
     let fixture = unregistered();
     let [short, long] = ["", " -v"].map(|it| fixture.run(&format!("fix CSI006 --dry-run{it}")));
-    let plans = |ran: &Ran| ran.stdout.matches("has not registered").count();
+    let plans = |ran: &Ran| ran.stdout.matches("Steps  ").chain(ran.stdout.matches("1. delete pod")).count();
     assert!(plans(&short) == 1 && short.says("3 more have the same fault and the same plan"), "{short:?}");
     assert_eq!((plans(&long), short.code), (4, long.code), "{long:?}");
 }

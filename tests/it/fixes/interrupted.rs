@@ -83,8 +83,7 @@ fn never_stays_paused(prepare: impl Fn() -> Prepared) {
     assert_eq!((ran.code, state(&whole)), (Some(0), before.clone()), "{ran:?}");
     let (changes, mut was_paused) = (whole.changes_made(), false);
     for (at, write) in whole.double.writes().iter().enumerate().filter(|(_, write)| changes.contains(write)) {
-        let ends = [("-INT", "finish"), ("-TERM", "undo"), ("-KILL", "finish"), ("-KILL", "undo")];
-        for (signal, then) in crate::support::one_in(2, at, ends) {
+        for (signal, then) in [("-INT", "finish"), ("-TERM", "undo"), ("-KILL", "finish"), ("-KILL", "undo")] {
             let (fixture, arguments) = prepare();
             signalled(&fixture, &arguments, signal, at);
             match signal {

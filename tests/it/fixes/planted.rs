@@ -77,7 +77,14 @@ fn escapes(tree: Tree, before: &BTreeSet<String>) -> (Vec<String>, bool) {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_message_of_an_application_writes_outside_its_namespace() {
-    let healthy = capture("healthy-with-volumes");
+    let mut healthy = capture("healthy-with-volumes");
+    // Reading the operator's log of the install would be a third of each round.
+    let of_operator = healthy.below("namespaces/rook-ceph/pods/rook-ceph-operator");
+    let logs = of_operator.filter(|(path, _)| path.ends_with(".log"));
+    for (path, log) in Vec::from_iter(logs.map(|(path, it)| (path.to_owned(), it.bytes().unwrap().to_vec()))) {
+        let lines = Vec::from_iter(log.split_inclusive(|it| *it == b'\n'));
+        healthy.write(&path, lines[lines.len().saturating_sub(20)..].concat());
+    }
     let before = support::run(&support::bundle(healthy.clone())).findings.into_iter().map(|it| it.id).collect();
     // Of several messages only one wins, so each that could lead to a write has a cluster of its own.
     let may_write = |it: &&Message| {
@@ -88,15 +95,10 @@ fn no_message_of_an_application_writes_outside_its_namespace() {
     let alone: Vec<&str> = alone.iter().map(|it| it.seen.as_str()).chain(failures).collect();
     let mut others: Vec<&str> = others.iter().map(|it| it.seen.as_str()).collect();
     others.sort_by_cached_key(|line| random(line));
-    let count = alone.len() + others.len().div_ceil(40);
-    let rounds: Vec<&[&str]> = support::one_in(8, 0, alone.chunks(1).chain(others.chunks(40)));
+    let rounds: Vec<&[&str]> = alone.chunks(1).chain(others.chunks(40)).collect();
     let results = support::in_parallel(&rounds, |lines| escapes(planted(&healthy, lines), &before));
     let escapes: BTreeSet<&String> = results.iter().flat_map(|(escapes, _)| escapes).collect();
     assert!(escapes.is_empty(), "{escapes:#?}");
     let steered = results.iter().filter(|(_, has_steered)| *has_steered).count();
-    assert!(
-        steered * count > 50 * rounds.len(),
-        "only {steered} of {} planted messages reached a remedy",
-        rounds.len()
-    );
+    assert!(steered > 50, "only {steered} of {} planted messages reached a remedy", rounds.len());
 }
