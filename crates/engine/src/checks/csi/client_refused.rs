@@ -60,14 +60,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let images = |pod: &Pod| pod.containers().map(|(it, _)| it.image.clone()).collect::<Vec<_>>();
     let (pods, unseen) = failing(facts, |one, other| images(one) == images(other))?;
     let listed = ListedPods::of(facts, pods.iter().copied())?;
-    let clients =
-        facts.each(pods.into_iter().filter(|name| listed.may_be(*name, is_client)), |facts, (ns, name)| match facts
-            .object::<Pod>(
-            ns, name,
-        )? {
-            Some(pod) if is_client(pod) => client(facts, pod),
-            _ => Ok(None),
-        })?;
+    let pods = pods.into_iter().filter(|name| listed.may_be(*name, is_client));
+    let clients = facts.each(pods, |facts, (ns, name)| match facts.object::<Pod>(ns, name)? {
+        Some(pod) if is_client(pod) => client(facts, pod),
+        _ => Ok(None),
+    })?;
     let failed = clients.seen.into_iter().filter_map(|(_, client)| client);
     let groups = grouped(failed.map(|it| ((it.pod.metadata.namespace.as_str(), it.pod.workload()), it)));
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;

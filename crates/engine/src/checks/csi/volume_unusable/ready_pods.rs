@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn a_large_storage_class_does_not_fill_the_sample() {
-        let sample = in_turns((0..200).map(|it| ("block", it)).chain([("files", 1000)]));
+        let sample = Vec::from_iter(sample((0..200).map(|it| ("block", it)).chain([("files", 1000)]).collect()));
         assert_eq!((&sample[..4], sample.len()), (&[0, 1000, 1, 2][..], PODS));
     }
 }
