@@ -15,13 +15,19 @@ use crate::findings::about;
 use crate::hop::external::{Failure, connect};
 use crate::hop::requester::{Requester, Role};
 use crate::lang::listed;
+use crate::reads::has_failed;
 use crate::say;
 use crate::shell::Command;
 
 pub(super) fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let Waiting { requesters, resources, cephfs_nodes, gaps, .. } = waiting(facts)?;
     if requesters.is_empty() {
-        return Ok(Answered::NotApplicable(EXTERNAL));
+        let failed = Vec::from_iter(gaps.into_iter().filter(has_failed));
+        return Ok(if failed.is_empty() {
+            Answered::NotApplicable(EXTERNAL)
+        } else {
+            Answered::passed().blind(failed)
+        });
     }
     // EXT002 reports a cluster that does not answer.
     let Some(mut tried) = optional(facts.ceph_status().and_then(|_| connect(facts, &requesters)))? else {
