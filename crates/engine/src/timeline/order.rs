@@ -23,6 +23,11 @@ pub fn ordered(mut moments: Vec<Moment>, findings: &[Placed], roots: &[usize]) -
     let trouble = roots.first().map(|&root| Trouble::of(findings, root));
     let first = trouble.and_then(|trouble| Some((trouble.first_bad(&mut moments)?, trouble)));
     let Some((first, trouble)) = first else { return bounded(moments, |moment| !moment.bad) };
+    // A log that was read only shows its end. With one root cause, Ceph's health has gone bad for that cause.
+    let is_tail = roots.len() == 1 && trouble.since.is_none() && moments[first].kind == MarkKind::Log;
+    let is_onset =
+        |it: &Moment| it.kind == MarkKind::Health && it.bad && moments[first].at.duration_since(it.at) < PAUSE;
+    let first = moments[..first].iter().rposition(|it| is_tail && is_onset(it)).unwrap_or(first);
     moments[first].first_bad = true;
     bounded(moments, |moment| (!moment.first_bad, !(moment.bad && trouble.has(moment)), !moment.bad))
 }
