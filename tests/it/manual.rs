@@ -26,14 +26,13 @@ const CLUSTER: &str = "story5-kubeovn-after-reboot";
 /// How each command begins, and how it ends against that cluster. The longest beginning counts.
 const ENDS: &[(&str, &[i32])] = &[
     ("cargo run", &[2]),
-    ("chmod", &[0]),
-    ("mkdir", &[0]),
     ("kubectl --kubeconfig case.kubeconfig get pods", &[0]),
     ("kubectl -n rook-ceph get events", &[0]),
     ("kubectl rookdoctor", &[2]),
     ("kubectl rookdoctor --bundle must-gather.tar.gz", &[1]),
     ("kubectl rookdoctor --bundle issue.md", &[1]),
     ("kubectl rookdoctor --bundle - < issue.md", &[1]),
+    ("kubectl rookdoctor --bundle tests/data/real/osd-disk-detached.tar.gz", &[1]),
     ("kubectl rookdoctor --example mon-down-one", &[1]),
     ("kubectl rookdoctor --only", &[0]),
     ("kubectl rookdoctor --only MON", &[1]),
@@ -43,9 +42,11 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor capture", &[3]),
     ("kubectl rookdoctor completion", &[0]),
     ("kubectl rookdoctor diff", &[2]),
+    ("kubectl rookdoctor drain birch-w1 --example healthy-classic-podnet --dry-run", &[0]),
     ("kubectl rookdoctor examples", &[0]),
     ("kubectl rookdoctor explain", &[0]),
     ("kubectl rookdoctor fix", &[5]),
+    ("kubectl rookdoctor fix NODE009 --bundle tests/data/real/helm-mgr-memory.tar.gz --dry-run", &[0]),
     // A served bundle rejects writes, and nothing is done without a terminal or --yes.
     ("kubectl rookdoctor fix OVN007", &[5]),
     ("kubectl rookdoctor fix OVN007 --script", &[0]),
@@ -56,6 +57,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor manifests", &[0]),
     // No client talks to it, so it exits.
     ("kubectl rookdoctor mcp", &[0]),
+    ("kubectl rookdoctor postmortem", &[0]),
     ("kubectl rookdoctor preflight", &[1, 2]),
     ("kubectl rookdoctor preflight --node", &[0]),
     ("kubectl rookdoctor preflight --to", &[0]),
@@ -76,6 +78,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor version", &[0]),
     ("kubectl rookdoctor why alert/", &[1]),
     ("kubectl rookdoctor why osd.0 --example healthy-classic-podnet", &[0]),
+    ("kubectl rookdoctor why pvc/default/new", &[1]),
     // It watches a cluster that does not fix itself.
     ("kubectl rookdoctor watch", &[2, 3]),
 ];
@@ -168,6 +171,9 @@ impl Machine {
         let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/facts/src/examples");
         fs::copy(examples.join("story7-mon-down-one.tar.gz"), machine.path("must-gather.tar.gz")).unwrap();
         fs::copy(examples.join("healthy-multus-kubeovn.tar.gz"), machine.path("monday.tgz")).unwrap();
+        // The task pages name real captures by their path in a clone.
+        fs::create_dir_all(machine.path("tests/data")).unwrap();
+        symlink(root().join("tests/data/real"), machine.path("tests/data/real")).unwrap();
         fs::create_dir(machine.path("storage")).unwrap();
         let manifests = [
             ("nad.yaml", include_str!("../data/preflight/nad.yaml")),
@@ -350,6 +356,20 @@ fn screens_are_real() {
     assert!(update || wrong.is_empty(), "other than what is printed now ({remedy}):\n{}", wrong.join("\n"));
 }
 
+/// `screens_are_real` compares what this finds.
+#[test]
+fn every_task_has_a_screen() {
+    let readme = fs::read_to_string(root().join("README.md")).unwrap();
+    let table = readme.split("\n| task |").nth(1).unwrap().split("\n\n").next().unwrap();
+    let link = Regex::new(r"\]\(docs/([^)#]+)\)").unwrap();
+    let tasks: Vec<&str> = link.captures_iter(table).map(|found| found.get(1).unwrap().as_str()).collect();
+    assert!(tasks.len() >= 8, "{tasks:?}");
+    for task in tasks {
+        let has_screen = blocks(&page(task)).iter().any(|block| block.language == "text" && !block.text.is_empty());
+        assert!(has_screen, "docs/{task} has no screen");
+    }
+}
+
 /// The README's picture is the program's output on a terminal of 80 columns.
 #[test]
 fn picture_is_current() {
@@ -475,6 +495,12 @@ fn scripts_end_as_their_readers_expect() {
     assert!(String::from_utf8_lossy(&output.stderr).contains("not now"));
     let elsewhere = machine.run(&format!("KUBECONFIG=/nonexistent\n{gate}"));
     assert!(String::from_utf8_lossy(&elsewhere.stderr).contains("not everything could be seen"));
+
+    let runbook = &scripts.iter().find(|script| script.text.contains("accept=unattended")).unwrap().text;
+    let output = machine.run(&format!("set -- --bundle tests/data/real/helm-mgr-memory.tar.gz\n{runbook}"));
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(1), "{said}");
+    assert!(said.contains("this is a bundle") && said.contains("a person must look"), "{said}");
 
     let cron =
         &scripts.iter().find(|script| script.text.contains("cron") || script.text.contains("STATE")).unwrap().text;
