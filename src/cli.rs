@@ -61,6 +61,7 @@ kubectl-rookdoctor <TAB>, in this shell:
   PowerShell  kubectl rookdoctor completion powershell | Out-String | iex
 
 Shift-W in k9s, for `why`:
+  mkdir -p ~/.config/k9s/plugins
   kubectl rookdoctor completion k9s > ~/.config/k9s/plugins/rookdoctor.yaml";
 
 const PUBLISH_HELP: &str = "\
@@ -140,7 +141,7 @@ pub enum Command {
     },
     /// Trace a volume from pod to disks, or show the impact of losing an OSD, node or pool
     Trace {
-        /// data-0, pod/web-0, pvc/data-0, pv/NAME; or osd.7, node/NAME, pool/NAME. -n is the pod or PVC namespace
+        /// data-0, pod/web-0, pvc/data-0, pv/NAME, obc/NAME; or osd.7, node/NAME, pool/NAME. -n is the pod or PVC namespace
         #[arg(value_name = "PVC|POD|OSD|NODE|POOL")]
         object: String,
     },

@@ -90,6 +90,8 @@ impl<'c> Postmortem<'c> {
         let is_after = |it: &&&Capture| faulty.last().is_some_and(|last| it.report.observed_at > last.observed_at);
         let recovered = captures.iter().filter(is_after).find(|it| it.report.verdict == Verdict::Healthy);
         let start = faulty.iter().flat_map(|it| marks(it)).filter(|it| it.first_bad).min_by_key(|it| it.at);
+        // A busy log may hold only lines that were written during the capture.
+        let start = start.filter(|it| Some(it.at) <= detected_at);
         let from = start.map(|it| it.at).or(detected_at).unwrap_or(first.report.observed_at);
         let is_near =
             |at: Timestamp| from.duration_since(at) <= NEAR && at.duration_since(last.report.observed_at) <= NEAR;

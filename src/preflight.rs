@@ -4,7 +4,7 @@
 //!   `holes` what is not filled in, `alone` what one object gets wrong by itself.
 //! - `kustomize` builds kustomizations; `releases` and `umbrella` find Helm values, which `chart_keys` and the module of each chart judge.
 //!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them; `sync` applies their changes.
-//! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ.
+//! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ; `workloads`: whether pods can run.
 //! - `required`, `ceph_settings`, `storage_class`, `device_selection`, `destructive`: single values.
 //! - `bump`, `key_rotation`: the versions (`pin`) and keys in the files, against those that run.
 //! - `node`: whether a node may go down.
@@ -59,6 +59,7 @@ mod sync;
 mod umbrella;
 pub mod upgrade;
 mod values_file;
+mod workloads;
 mod yaml_lines;
 
 use rookdoctor_engine::degraded::Degradation;

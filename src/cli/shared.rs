@@ -274,7 +274,7 @@ pub struct Choice {
 #[derive(Clone, Args)]
 #[command(next_help_heading = "Output")]
 pub struct Output {
-    /// Output format: human, json, yaml, and for a diagnosis markdown, html, junit, prometheus, sarif
+    /// Output format: human, json, yaml; for some commands markdown, html, junit, prometheus, sarif
     #[arg(short, long, global = true, value_name = "FORMAT", value_enum, default_value_t, hide_possible_values = true)]
     pub output: Format,
     /// Write to this file instead of stdout

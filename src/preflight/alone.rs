@@ -8,7 +8,6 @@ use super::fields::is_open;
 use super::files::Manifest;
 use super::spelling::is_typo_of;
 use crate::check::Severity;
-use crate::checks::node::memory_limit_too_small;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::say;
 
@@ -27,16 +26,9 @@ pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
     let by_daemon = ["/spec/resources/*", "/spec/placement/*"].into_iter().filter(|_| manifest.kind() == "CephCluster");
     reasons.extend(by_daemon.flat_map(|it| manifest.matching(it)).filter_map(|pointer| daemon(manifest, &pointer)));
     reasons.extend(
-        [
-            network(manifest),
-            stretch(manifest),
-            gateway(manifest),
-            object_store(manifest),
-            data_pools(manifest),
-            mds(manifest),
-        ]
-        .into_iter()
-        .flatten(),
+        [network(manifest), stretch(manifest), gateway(manifest), object_store(manifest), data_pools(manifest)]
+            .into_iter()
+            .flatten(),
     );
     reasons
 }
@@ -102,17 +94,6 @@ fn data_pools(filesystem: &Manifest) -> Option<Reason> {
     let names: Vec<&str> = pools.iter().map(|it| it.text_at("/name")).collect();
     let (at, name) = names.iter().enumerate().find(|(at, name)| !name.is_empty() && names[..*at].contains(name))?;
     Some(Reason::at(filesystem, &format!("/spec/dataPools/{at}/name"), say!("two data pools have the name {}", name)))
-}
-
-/// Rook gives half of the limit to the cache. With a small one, the rest does not hold the daemon itself.
-fn mds(filesystem: &Manifest) -> Option<Reason> {
-    const LIMIT: &str = "/spec/metadataServer/resources/limits/memory";
-    const LEAST: f64 = 500e6;
-    let limit = text(filesystem.object.pointer(LIMIT)?);
-    bytes(&limit).filter(|it| *it > 0.0 && *it < LEAST)?;
-    let summary =
-        say!("the memory limit of the MDS is {}, so it is OOM-killed once it has clients: Rook asks for 4Gi", limit);
-    Some(Reason::at(filesystem, LIMIT, summary).of_check(&memory_limit_too_small::CHECK))
 }
 
 fn stretch(cluster: &Manifest) -> Option<Reason> {

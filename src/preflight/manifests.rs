@@ -9,7 +9,7 @@ use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
 use super::{
     About, Answer, Reason, alone, bump, ceph_settings, constraints, crush_roots, destructive, device_selection,
-    drivers_chart, gateway_ports, planned, pool_options, references, storage_class,
+    drivers_chart, gateway_ports, planned, pool_options, references, storage_class, workloads,
 };
 use crate::check::{Check, Finding, Severity};
 use crate::checks::{csi, img, mon, net, node, opr, osd};
@@ -101,6 +101,8 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
         before.iter().filter_map(|it| it.cluster.as_ref()).map(|it| (&kept as &dyn Source, it)).collect();
     references::check(files, &clusters, scope.timeout, &mut answer).await;
     constraints::check(files, &clusters, scope.timeout, &mut answer).await;
+    let planned = with.iter().find_map(|it| it.cluster.as_ref()).filter(|_| source.is_some());
+    workloads::check(files, planned.map(|it| (&kept as &dyn Source, it)), scope.timeout, &mut answer).await;
     bump::check(files, &before, &kept, scope, &mut answer).await;
     for nad in unused_networks(files, &with) {
         answer.reasons.extend(network_alone(nad, files, &holes, scope).await);

@@ -60,7 +60,7 @@ pub(super) fn ask_for(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
         }
     }
     let has_log = pieces.said.iter().any(|said| said.from.starts_with("log of ") && said.from.ends_with(OPERATOR));
-    if let Some(cluster) = diagnosis.cluster.as_ref().filter(|_| !has_log) {
+    if let Some(cluster) = diagnosis.cluster.as_ref().filter(|it| !has_log && !it.without_rook) {
         others.extend(operator_log(cluster, &diagnosis.outcomes));
     }
     let lists = lists.into_iter().map(|(place, kinds)| {
@@ -93,7 +93,7 @@ fn decisive(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
             (!has(false)).then(|| format!("kubectl -n {ns} describe {} {name}", object.kind.kind.to_lowercase())),
         );
     }
-    let Some(cluster) = &diagnosis.cluster else { return commands };
+    let Some(cluster) = diagnosis.cluster.as_ref().filter(|it| !it.without_rook) else { return commands };
     let lacks = |is_it: fn(&Fact) -> bool| {
         diagnosis.outcomes.iter().flat_map(|it| &it.blind).any(|it| it.why == Why::NotCaptured && is_it(&it.fact))
     };
@@ -112,7 +112,8 @@ fn decisive(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
 fn list(fact: &Fact, cluster: Option<&Cluster>) -> Option<(String, Kind)> {
     let of = |ns: &str| if ns.is_empty() { String::new() } else { format!(" -n {ns}") };
     // One kind that is not installed would spoil the whole command.
-    let is_there = |kind: &Kind| !kind.is_custom() || kind.group == kinds::CEPH_CLUSTER.group;
+    let has_rook = cluster.is_none_or(|it| !it.without_rook);
+    let is_there = |kind: &Kind| !kind.is_custom() || (has_rook && kind.group == kinds::CEPH_CLUSTER.group);
     let (Fact::Rows { kind, .. } | Fact::List { kind, .. } | Fact::Object { kind, .. }) = fact else { return None };
     is_there(kind).then_some(())?;
     if let Some(cluster) = cluster.filter(|_| [kinds::CEPH_CLUSTER, kinds::DEPLOYMENT].contains(kind)) {

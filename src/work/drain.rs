@@ -78,7 +78,11 @@ pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposa
     }
     let order = some_of(batches.iter().map(|it| it.join("+")), 6);
     plan.outline = vec![
-        if batches.len() > 1 { say!("in turn, each when Ceph is healthy again: {}", order) } else { order },
+        if batches.len() > 1 {
+            say!("in turn, each when Ceph is healthy again: {}", order)
+        } else {
+            say!("on {}:", order)
+        },
         say!("set noout on its OSDs, keep its mon from being failed over, and drain it"),
         say!("the work on the node: by you, or by --reboot-command"),
         say!("uncordon it, wait for its OSDs, its mon and its CSI drivers, and restore both settings"),

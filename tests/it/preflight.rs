@@ -2,6 +2,7 @@
 
 mod rules;
 mod versions;
+mod workloads;
 
 use std::fs;
 

@@ -147,3 +147,29 @@ fn one_answer_stands_for_the_others_once_the_first_is_fixed() {
         assert!(deleted == restarts && ran.says("Apply the same plan to 3 more"), "{deleted}: {ran:?}");
     }
 }
+
+#[test]
+fn every_request_that_waits_is_counted() {
+    let diagnosis = with_many(|tree, name, _| {
+        let spec = json!({"storageClassName": "rook-ceph-block"});
+        let metadata = json!({"name": name, "namespace": "apps", "creationTimestamp": "2024-07-09T07:52:29Z"});
+        let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec,
+            "status": {"phase": "Pending"}});
+        tree.write(&format!("namespaces/apps/core/persistentvolumeclaims/{name}.yaml"), pvc.to_string().into_bytes());
+    });
+    let waiting = diagnosis.findings.iter().find(|it| it.check.code == "CSI028").unwrap().finding.summary.english();
+    assert!(waiting.matches("app-").count() == 4 && waiting.ends_with(&format!(" {} more", MANY - 4)), "{waiting}");
+}
+
+#[test]
+fn pasted_pods_with_one_status_share_a_finding() {
+    let row = |at| format!("rook-ceph-osd-{at:03}-6d8f7c9b5-x7k2p   0/1     {:19}9          1h\n", "CrashLoopBackOff");
+    let head = "$ kubectl -n rook-ceph get pods\nNAME                                READY   STATUS             RESTARTS   AGE\n";
+    let last = "rook-ceph-osd-999-6d8f7c9b5-x7k2p   0/1     Pending            0          1h\n";
+    let file = tempfile::NamedTempFile::with_prefix("pods").unwrap();
+    std::fs::write(&file, [head, &String::from_iter((0..MANY).map(row)), last].concat()).unwrap();
+    let output = crate::cli::run(&["--bundle", file.path().to_str().unwrap(), "-o", "json"]);
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let findings = report["findings"].as_array().unwrap().iter().filter(|it| it["code"] == "NODE017");
+    assert_eq!(BTreeSet::from_iter(findings.map(|it| it["objects"].as_array().unwrap().len())), [1, MANY].into());
+}

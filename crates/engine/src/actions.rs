@@ -20,7 +20,7 @@ use crate::checks::img::toolbox_stale::toolbox;
 use crate::cluster::kube::quantity;
 use crate::cluster::rook::operator::operator;
 use crate::cure::commands::{ceph_shell, data_shell};
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::Deployment;
@@ -48,10 +48,15 @@ struct Cluster<'f, 's>(&'f Facts<'s>);
 
 /// Until this has run, no change of a remedy is runnable.
 pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
+    let needs_operator = |step: &Command| {
+        let mut objects = step.writes().iter().filter_map(Mutation::object);
+        step.platform() == Platform::Rook
+            || (objects.any(|it| it.kind == action::Kind::Driver) && facts.installed(kinds::DRIVER) != Ok(true))
+    };
     if let Some(cluster) = facts.cluster().ok().filter(|it| it.without_rook)
-        && remedy.steps.iter().any(|step| step.platform() == Platform::Rook)
+        && remedy.steps.iter().any(needs_operator)
     {
-        remedy.steps.retain(|step| step.platform() < Platform::Rook);
+        remedy.steps.retain(|step| !needs_operator(step));
         remedy.summary = say!(
             "correct it where ceph-csi was installed from (its manifests or Helm chart values), or in the Ceph cluster itself; then restart the driver's pods in {}",
             cluster.ns

@@ -86,7 +86,7 @@ impl Working {
     pub fn lost(&self, facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
         let (now, mut lost) = both(Self::read(facts, plan), unreconciled(facts, plan))?;
         // One that is missing now may be deleted, or unreadable: its status tells which.
-        let mut suspects = Vec::from_iter(self.ready.difference(&now.ready).take(OPEN_AT_MOST).cloned());
+        let mut suspects = Vec::from_iter(self.ready.difference(&now.ready).cloned());
         match (self.ceph, now.ceph) {
             (Some(before), Some(now)) => {
                 suspects.extend((now.mons < before.mons).then(|| Subject::daemons("mon")));
@@ -96,9 +96,13 @@ impl Working {
             (Some(_), None) => lost.push(format!("{BROKEN}{SILENT}")),
             (None, _) => {}
         }
-        let statuses = facts.each(suspects, status)?;
-        lost.extend(statuses.blind.iter().map(cannot_look));
-        lost.extend(statuses.seen.into_iter().filter_map(|(subject, it)| match it.phase {
+        let mut statuses = Vec::new();
+        for some in suspects.chunks(OPEN_AT_MOST) {
+            let read = facts.each(some.to_vec(), status)?;
+            lost.extend(read.blind.iter().map(cannot_look));
+            statuses.extend(read.seen);
+        }
+        lost.extend(statuses.into_iter().filter_map(|(subject, it)| match it.phase {
             // Ceph takes a while to notice a daemon that had failed before.
             Phase::Failed
                 if matches!(subject, Subject::Daemons(_))

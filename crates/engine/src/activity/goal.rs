@@ -143,11 +143,16 @@ pub(crate) fn are_current(facts: &Facts<'_>, subjects: &[Subject]) -> Result<boo
 
 /// A subject that cannot be read is in no phase.
 fn all_are(facts: &Facts<'_>, subjects: &[Subject], phases: &[Phase]) -> Result<bool, Gap> {
-    let mut reads = Reads::default();
-    let statuses = subjects.iter().take(OPEN_AT_MOST).filter_map(|it| reads.take(status(facts, it)));
-    let others = statuses.filter(|it| !phases.contains(&it.phase)).count();
-    let is_known = reads.failed.is_empty();
-    reads.finish(is_known && others == 0)
+    // Of many, the rest is read only if the first are.
+    let (first, rest) = subjects.split_at(subjects.len().min(OPEN_AT_MOST));
+    let are = |subjects: &[Subject]| {
+        let mut reads = Reads::default();
+        let statuses = subjects.iter().filter_map(|it| reads.take(status(facts, it)));
+        let others = statuses.filter(|it| !phases.contains(&it.phase)).count();
+        let is_known = reads.failed.is_empty();
+        reads.finish(is_known && others == 0)
+    };
+    Ok(are(first)? && are(rest)?)
 }
 
 fn unmet(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Text>, Gap> {

@@ -10,6 +10,7 @@ pub(crate) mod node_plugin;
 pub(crate) mod placement;
 pub(crate) mod priority;
 pub(crate) mod setting;
+pub mod written;
 
 use std::collections::BTreeMap;
 

@@ -20,8 +20,8 @@ use crate::facts::{Cluster, Fact, Facts, Gap, Reading, Row, Source, Store, Unkno
 
 /// A path and the search for a cause are at most this deep; a check that still wants something then is unknown.
 pub(super) const ROUNDS: u32 = 24;
-/// Requests under way at once.
-const CONCURRENCY: usize = 24;
+/// Facts under way at once. Many only wait for one list of Events or one exec; a live source has lower limits for its requests.
+const CONCURRENCY: usize = 64;
 /// How long a silence may last before what has arrived is judged without the rest.
 const PATIENCE: Duration = Duration::from_millis(750);
 

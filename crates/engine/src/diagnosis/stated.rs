@@ -7,6 +7,8 @@ mod disks;
 mod links;
 mod mons;
 
+use std::collections::BTreeSet;
+
 use super::{Outcome, Status};
 use crate::check::Basis;
 use crate::check::{Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -15,9 +17,11 @@ use crate::checks::node::{pasted_error, pod_failing};
 use crate::checks::opr::reconcile_failing;
 use crate::checks::osd::osd_down;
 use crate::checks::{self, csi};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::daemon_of_pod;
+use crate::cure::workloads::component::Component;
 use crate::facts::pieces::{NotReady, Pieces};
-use crate::facts::{Facts, kinds};
+use crate::facts::{Facts, OPEN_AT_MOST, kinds};
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::state::State;
@@ -33,9 +37,7 @@ pub(super) fn add(facts: &Facts<'_>, pieces: &Pieces, outcomes: &mut [Outcome], 
     findings.extend(disks::find(facts, pieces, findings));
     health_codes(facts, findings);
     down_osds(facts, findings);
-    for object in pieces.not_ready.iter().cloned().chain(cluster_phase(facts, outcomes)) {
-        not_ready(&object, findings);
-    }
+    not_ready(pieces.not_ready.iter().chain(&cluster_phase(facts, outcomes)), findings);
     errors(facts, pieces, judged, findings);
     findings.extend(links::find(facts, findings.iter().any(|(_, it)| it.severity > Severity::Info)));
     let added = findings.split_off(judged);
@@ -108,15 +110,36 @@ fn cluster_phase(facts: &Facts<'_>, outcomes: &[Outcome]) -> Option<NotReady> {
     NotReady::of(kinds::CEPH_CLUSTER, (&meta.namespace, &meta.name), &status.phase, &status.message)
 }
 
-fn not_ready(NotReady { kind, ns, name, status, detail }: &NotReady, findings: &mut Vec<Found>) {
-    let object = ObjectRef::new(*kind, ns, name);
-    let is_about = |(check, finding): &Found| match *kind == kinds::CEPH_CLUSTER {
-        true => *check == &reconcile_failing::CHECK && finding.objects.contains(&object),
-        false => finding.objects.contains(&object) || finding.evidence.iter().any(|it| it.source().pod() == Some(name)),
+/// Of many objects, those with the same status share a finding.
+fn not_ready<'p>(objects: impl Iterator<Item = &'p NotReady>, findings: &mut Vec<Found>) {
+    let of_cluster =
+        |check: &Check, it: &ObjectRef| it.kind != kinds::CEPH_CLUSTER.kind || check == &reconcile_failing::CHECK;
+    let named = findings.iter().flat_map(|(check, it)| it.objects.iter().filter(|it| of_cluster(check, it)));
+    let mut named = BTreeSet::from_iter(named.map(|it| (it.kind.to_string(), it.namespace.clone(), it.name.clone())));
+    let quoted =
+        BTreeSet::from_iter(findings.iter().flat_map(|(_, it)| &it.evidence).filter_map(|it| it.source().pod()));
+    let is_new = |it: &&NotReady| {
+        (it.kind == kinds::CEPH_CLUSTER || !quoted.contains(it.name.as_str()))
+            && named.insert((it.kind.kind.to_owned(), it.ns.clone(), it.name.clone()))
     };
-    if findings.iter().any(is_about) {
-        return;
+    let new = Vec::from_iter(objects.filter(is_new));
+    let groups = match new.len() > OPEN_AT_MOST {
+        true => {
+            let component = |it: &NotReady| Component::of(&it.name).map(|it| it.container);
+            grouped(new.into_iter().map(|it| ((it.kind, component(it), &it.status), it))).into_values().collect()
+        }
+        false => Vec::from_iter(new.into_iter().map(|it| vec![it])),
+    };
+    for (first, others) in groups.iter().filter_map(|it| it.split_first()) {
+        let (check, mut finding) = of_object(first);
+        finding.summary.others = (!others.is_empty()).then(|| say!("the same for {} more", others.len()));
+        finding.objects.extend(others.iter().map(|it| ObjectRef::new(it.kind, &it.ns, &it.name)));
+        findings.push((check, finding.at(others.iter().filter_map(|it| daemon_of_pod(&it.name)))));
     }
+}
+
+fn of_object(NotReady { kind, ns, name, status, detail }: &NotReady) -> Found {
+    let object = ObjectRef::new(*kind, ns, name);
     let (check, summary) = match kind.kind {
         "Pod" => (&pod_failing::CHECK, say!("pod {} is not Ready: {}", name, status)),
         "PersistentVolumeClaim" => (&csi::provisioning_failing::CHECK, say!("PVC {} is {}", name, status)),
@@ -126,8 +149,7 @@ fn not_ready(NotReady { kind, ns, name, status, detail }: &NotReady, findings: &
     let describe = format!("kubectl -n {} describe {} {}", quoted(ns), kind.kind.to_lowercase(), quoted(name));
     let remedy = Remedy::open(say!("check its Events for the reason")).step(Command::reads(describe));
     let evidence = Evidence::field(&object, "status", format!("{status} {detail}").trim_end());
-    let finding = Finding::warning(object, summary, remedy).symptom().at(daemon_of_pod(name)).evidence([evidence]);
-    findings.push((check, finding));
+    (check, Finding::warning(object, summary, remedy).symptom().at(daemon_of_pod(name)).evidence([evidence]))
 }
 
 /// The errors of a pod go with the finding about it. The first `judged` findings have read their evidence themselves.

@@ -175,7 +175,8 @@ fn failing_containers<'s>(facts: &Facts<'_>, pod: &'s Pod) -> Vec<&'s ContainerS
 fn on_path(facts: &Facts<'_>, subjects: &[Subject], reads: &mut Reads) -> Vec<Evidence> {
     let path = follow(facts, subjects, next, reads);
     let has_own_error = |it: &&Subject| it.kind().is_some_and(|it| ![kinds::POD, kinds::CEPH_CLUSTER].contains(&it));
-    let objects = path.iter().filter(|it| !subjects.contains(it)).filter(has_own_error).take(OBJECTS);
+    let own = BTreeSet::from_iter(subjects);
+    let objects = path.iter().filter(|it| !own.contains(it)).filter(has_own_error).take(OBJECTS);
     let failed = Vec::from_iter(objects.filter_map(|it| reads.take(status(facts, it))));
     failed.into_iter().rev().filter(|it| it.phase == Phase::Failed).filter_map(|it| it.error).collect()
 }

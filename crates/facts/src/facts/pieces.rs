@@ -70,6 +70,22 @@ static OF_HOSTS: Signs = Signs::new(&[
 ]);
 static OF_KUBERNETES: Signs = Signs::new(&["kubectl", "kubelet", "rook-ceph", "rpc error", " | op-"]);
 
+/// The names that ceph-csi has only where it is installed from its own charts or manifests.
+static OF_CEPH_CSI: Signs = Signs::new(&[
+    "ceph-csi-rbd-provisioner",
+    "ceph-csi-rbd-nodeplugin",
+    "ceph-csi-cephfs-provisioner",
+    "ceph-csi-cephfs-nodeplugin",
+    "-n ceph-csi",
+    " rbd.csi.ceph.com",
+    " cephfs.csi.ceph.com",
+    "\"rbd.csi.ceph.com",
+    "\"cephfs.csi.ceph.com",
+]);
+/// Also those of the ceph-csi-operator, whose ServiceAccounts and roles begin alike.
+static OF_ROOK: Signs =
+    Signs::new(&["rook", "Rook", "openshift-storage", " | op-", "ctrlplugin", "plugin-sa", "plugin-cr"]);
+
 static OF_NETWORK: Signs = Signs::new(&["multus", "kube-ovn", "whereabouts", "ovs-ovn", "cilium"]);
 static OF_STORAGE: Signs = Signs::new(&["rook", "ceph", "Ceph", "rbd"]);
 
@@ -87,8 +103,7 @@ pub(super) fn is_text(start: &[u8]) -> bool {
 }
 
 /// Why a text that begins like JSON was not read.
-pub(super) fn json_refusal(text: &[u8]) -> Option<String> {
-    let text = plain_text(text);
+pub(super) fn json_refusal(text: &str) -> Option<String> {
     let lines: Vec<&str> = text.trim_start().lines().skip_while(|it| it.starts_with("report ")).collect();
     let why = objects::read(&lines, None)
         .filter(|_| lines[0].starts_with(['{', '[']))?
@@ -99,8 +114,7 @@ pub(super) fn json_refusal(text: &[u8]) -> Option<String> {
 }
 
 /// How a text begins, for messages.
-pub(super) fn first_line(text: &[u8]) -> String {
-    let text = plain_text(text);
+pub(super) fn first_line(text: &str) -> String {
     let line = text.lines().map(str::trim).find(|line| !line.is_empty()).unwrap_or_default();
     line.chars().take(60).collect::<String>().escape_debug().to_string()
 }
@@ -126,20 +140,25 @@ fn lsblk_hosts(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Builds the cluster from these texts, each with its file name; `None` if no output is recognised. Unreadable parts are
-/// reported with the rest.
-pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline: Option<Instant>) -> Option<Tree> {
+/// Builds the cluster from these texts, each with its file name. Unreadable parts are reported with the rest. If no output is
+/// recognised, it returns the texts without their markup.
+pub(super) fn arrange(
+    files: Vec<(String, Vec<u8>)>,
+    refused: &[String],
+    deadline: Option<Instant>,
+) -> Result<Tree, Vec<(String, String)>> {
     let mut pieces: Vec<(String, Piece)> = Vec::new();
     let mut told = Pieces { left: refused.to_vec(), ..Pieces::default() };
     let (mut hosts, mut ends) = (Hosts::default(), BTreeMap::new());
     let is_in_time = || deadline.is_none_or(|it| Instant::now() < it);
-    let mut texts = parallel::each(files, |(_, bytes)| {
+    let mut texts = parallel::each(&files, |(_, bytes)| {
         is_in_time().then(|| markup::remove(&json_journal::to_text(plain_text(bytes))))
     });
-    let [mut names_hosts, names_kubernetes, names_network, names_storage] =
-        [&OF_HOSTS, &OF_KUBERNETES, &OF_NETWORK, &OF_STORAGE]
+    let files = Vec::from_iter(files.into_iter().map(|(name, _)| name));
+    let [mut names_hosts, names_kubernetes, names_network, names_storage, names_ceph_csi, names_rook] =
+        [&OF_HOSTS, &OF_KUBERNETES, &OF_NETWORK, &OF_STORAGE, &OF_CEPH_CSI, &OF_ROOK]
             .map(|signs| texts.iter().flatten().any(|it| signs.are_in(it)));
-    for ((file, _), text) in files.iter().zip(&mut texts) {
+    for (file, text) in files.iter().zip(&mut texts) {
         let Some(text) = text else { continue };
         ends.extend(text.lines().rev().take(100).find_map(logs::time_of).map(|it| (file.as_str(), it)));
         let links = links::take(text, &mut hosts.dead_links);
@@ -153,7 +172,7 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
         *text = wrapped::join(std::mem::take(text));
     }
     let mut late = None;
-    for ((file, _), cut) in files.iter().zip(parallel::each(&texts, |text| Some(cut::cut(text.as_ref()?, deadline)))) {
+    for (file, cut) in files.iter().zip(parallel::each(&texts, |text| Some(cut::cut(text.as_ref()?, deadline)))) {
         let Some(cut) = cut else {
             let unread = format!("{file}: {TIMED_OUT}");
             told.left.push(unread.clone());
@@ -167,7 +186,7 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
         pieces.extend(cut.pieces.into_iter().map(|piece| (file.clone(), piece)));
     }
     if pieces.is_empty() && told.read.is_empty() && late.is_none() {
-        return None;
+        return Err(files.into_iter().zip(texts.into_iter().flatten()).collect());
     }
     let has_objects = pieces.iter().any(|(_, it)| {
         matches!(it.found, Recognized::Objects(_) | Recognized::Described(_) | Recognized::Events(_))
@@ -183,6 +202,11 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
     let lsblk_hosts = texts.iter().flatten().flat_map(|it| lsblk_hosts(it)).map(str::to_owned).collect();
     drop(texts);
     let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes);
+    // Ceph's answers are judged only for a cluster.
+    let has_answers = pieces.iter().any(|(_, it)| matches!(it.found, Recognized::Answer(_) | Recognized::Report(_)));
+    if names_ceph_csi && !names_rook && !has_answers && !hosts.is_without_kubernetes {
+        notes.cluster = Some(gather::drivers(&pieces));
+    }
     notes.pieces.left.append(&mut told.left);
     notes.pieces.read = told.read;
     notes.pieces.lsblk_hosts = lsblk_hosts;
@@ -191,7 +215,7 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
         tree.cut_off(late);
     }
     tree.hosts = hosts.into();
-    Some(tree)
+    Ok(tree)
 }
 
 fn because(left: &Left) -> String {

@@ -160,12 +160,15 @@ fn pasted(
     }
     texts.sort();
     let cut = found.iter().find_map(|found| found.tree.cut());
-    if let Some(mut tree) = pieces::arrange(&texts, &refused, deadline) {
-        if let Some(cut) = cut {
-            tree.cut_off(cut.to_owned());
+    let texts = match pieces::arrange(texts, &refused, deadline) {
+        Ok(mut tree) => {
+            if let Some(cut) = cut {
+                tree.cut_off(cut.to_owned());
+            }
+            return Ok(tree);
         }
-        return Ok(tree);
-    }
+        Err(texts) => texts,
+    };
     let path = path.to_owned();
     if let Some(reason) = cut {
         return Err(BundleError::CutOff { path, reason: reason.to_owned() });

@@ -22,8 +22,10 @@ use crate::facts::{MALFORMED, NOT_CAPTURED, NOT_WHOLE, Why, redact};
 
 /// Requests in flight at once; the API server's fairness queues are not ours to fill.
 const AT_ONCE: usize = 16;
-/// Commands in flight at once: each holds a stream through the API server to a kubelet.
+/// Ceph commands in flight at once. They share a container and its memory.
 const COMMANDS_AT_ONCE: usize = 8;
+/// Inspections in flight at once: each holds a stream through the API server to a kubelet.
+const INSPECTIONS_AT_ONCE: usize = 8;
 const TRIES: u32 = 4;
 const FIRST_PAUSE: Duration = Duration::from_millis(200);
 /// A busy API server requests a backoff of at most eight seconds. Longer backoffs are not retried: a diagnosis cannot wait
@@ -201,8 +203,9 @@ pub(super) struct Spent {
 pub(super) struct Api {
     pub connection: Connection,
     pub spent: Spent,
-    /// One permit for each command that may run.
+    /// One permit for each Ceph command that may run.
     pub commands: Semaphore,
+    pub inspections: Semaphore,
     pub queues: ExecQueues,
     /// Whether commands are run in pods at all.
     pub runs_commands: bool,
@@ -219,6 +222,7 @@ impl Api {
             connection,
             spent: Spent::default(),
             commands: Semaphore::new(COMMANDS_AT_ONCE),
+            inspections: Semaphore::new(INSPECTIONS_AT_ONCE),
             queues: ExecQueues::default(),
             runs_commands,
             joins: AtomicBool::new(true),

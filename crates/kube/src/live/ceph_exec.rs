@@ -161,7 +161,8 @@ impl Live {
     pub(super) async fn socket(&self, at: &Container, daemon: &str, command: &str) -> Result<Vec<u8>, Why> {
         if let Some((line, _)) = query::command(command, daemon) {
             return self
-                .run_at(at, &line, query::seconds(command, daemon))
+                .api
+                .inspect(at, &line, self.limit(query::seconds(command, daemon)))
                 .await
                 .and_then(Ran::succeeded)
                 .map_err(inspection_error);

@@ -8,6 +8,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Status;
 use kube::api::{Api as Pods, AttachParams, AttachedProcess};
 use kube::client::UpgradeConnectionError;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
+use tokio::sync::Semaphore;
 
 use super::api::{Api, LONGEST_PAUSE, chain, cut_front, one_line, spread};
 use super::connect::ConnectError;
@@ -59,12 +60,27 @@ impl Ran {
 }
 
 impl Api {
-    /// Runs a command to its end, or gives up after `limit`, whatever the other side does.
+    /// Runs a Ceph command to its end, or gives up after `limit`, whatever the other side does.
     pub async fn run(&self, at: &Container, command: &[String], limit: Duration) -> Result<Ran, Why> {
+        self.run_in_turn(&self.commands, at, command, limit).await
+    }
+
+    /// The same for an inspection, which does not wait for Ceph's commands.
+    pub async fn inspect(&self, at: &Container, command: &[String], limit: Duration) -> Result<Ran, Why> {
+        self.run_in_turn(&self.inspections, at, command, limit).await
+    }
+
+    async fn run_in_turn(
+        &self,
+        turns: &Semaphore,
+        at: &Container,
+        command: &[String],
+        limit: Duration,
+    ) -> Result<Ran, Why> {
         if !self.runs_commands {
             return Err(Why::no_commands());
         }
-        let _permit = self.commands.acquire().await.map_err(|error| Why::Unreachable(error.to_string()))?;
+        let _permit = turns.acquire().await.map_err(|error| Why::Unreachable(error.to_string()))?;
         let ran = async { self.finish(self.start(at, command).await?).await };
         tokio::time::timeout(limit, ran).await.unwrap_or(Err(Why::Timeout))
     }

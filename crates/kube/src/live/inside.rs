@@ -18,7 +18,7 @@ impl Live {
         limit: Duration,
     ) -> Result<Vec<u8>, Why> {
         let at = Container { ns: ns.to_owned(), pod: pod.to_owned(), container: container.to_owned() };
-        self.api.run(&at, command, limit).await?.succeeded()
+        self.api.inspect(&at, command, limit).await?.succeeded()
     }
 
     /// Runs an inspection. To a node's clock it adds the API server's, which a bundle could not tell later.

@@ -20,6 +20,7 @@ use crate::cluster::csi::{attaches, ceph_classes, driver_object, filesystem, is_
 use crate::cluster::names::{class_objects, grouped, name_some};
 use crate::cluster::sample::{self, ListedPods, in_turns};
 use crate::cure::csi_errors::Cause;
+use crate::facts::OPEN_AT_MOST;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, optional};
 use crate::findings::{about, failed, rules};
@@ -283,10 +284,24 @@ fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], atta
     own.any(|volume| attachments.iter().all(|it| it.volume != volume.name || !it.attached))
 }
 
+/// Of many pods, those with a failed mount in their Events are left to the findings about these.
+fn without_event<'s>(
+    facts: &Facts<'s>,
+    mut pods: Vec<(&'s Pod, &'s StorageClass)>,
+) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
+    if pods.len() > OPEN_AT_MOST {
+        let events = optional(facts.mount_events())?.unwrap_or_default();
+        let failed = BTreeSet::from_iter(current(facts, events).map(subject));
+        pods.retain(|(pod, _)| !failed.contains(&sample::name_of(&pod.metadata)));
+    }
+    Ok(pods)
+}
+
 /// Those of them that have failed without an Event: a mount that hangs has none for two minutes, and the one about a volume in use
 /// on another node expires.
 fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
+    let pods = without_event(facts, pods)?;
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
     gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap())));
     let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;

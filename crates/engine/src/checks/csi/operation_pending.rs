@@ -9,12 +9,12 @@ use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Remedy, Severi
 use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::opr::reconcile_failing::unfinished_resources;
 use crate::cluster::csi::ceph_classes;
-use crate::cluster::csi::events::pvcs_named;
 use crate::cluster::csi::pending_mounts::mounting;
-use crate::cluster::csi::pending_pvcs::is_waiting;
-use crate::cluster::names::name_some;
+use crate::cluster::csi::pending_pvcs::{is_waiting, pvcs_among};
+use crate::cluster::names::{grouped, name_some};
 use crate::cluster::rook::daemons::rook_pods;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
+use crate::cluster::sample;
+use crate::facts::{Facts, Gap, Kind, both, kinds};
 use crate::findings::about;
 use crate::objects::kube::{Claim, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
@@ -71,22 +71,36 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         snapshots(aside),
         unfinished_resources(aside, &mut reads.failed),
     ];
-    let requests = requests.into_iter().filter_map(|it| reads.take(it));
-    let requests = Vec::from_iter(requests.flat_map(|it| it.into_iter().take(OPEN_AT_MOST)));
+    let requests = requests.into_iter().filter_map(|it| reads.take(it)).map(|it| (it, None));
     let starting =
         pods.into_iter().filter(|it| !it.is_well() && !it.is_replaced() && it.has_started_within(time::RECOVERY));
-    let starting = starting.take(OPEN_AT_MOST).map(|it| (Subject::pod(it), Some(STARTING)));
+    let (mut opened, mut others) = (Vec::new(), Vec::new());
+    for (subjects, detail) in requests.chain([(starting.map(Subject::pod).collect(), Some(STARTING))]) {
+        let (first, rest) = sample::split(subjects, series);
+        opened.extend(first.into_iter().map(|it| (it, detail)));
+        others.extend(rest);
+    }
+    // One that is not opened is counted with the first of its series.
+    let mut unopened = grouped(others.into_iter().map(|it| (series(&it), it)));
+    let mut counts: BTreeMap<Option<&str>, usize> = BTreeMap::new();
     let mut groups: BTreeMap<Option<&str>, Vec<(ObjectRef, Evidence)>> = BTreeMap::new();
-    for (subject, detail) in requests.into_iter().map(|it| (it, None)).chain(starting) {
+    for (subject, detail) in opened {
+        let alike = unopened.remove(&series(&subject)).map_or(0, |it| it.len());
         let Some((object, status)) = subject.to_object().zip(reads.take(status(facts, &subject))) else { continue };
         if status.phase != Phase::InProgress {
             reads.failed.extend(status.unread_need.clone());
         }
         let detail = match status.phase {
             Phase::InProgress => detail,
+            // What was not read may hold the error of a pod.
+            Phase::Failed if subject.is(kinds::POD) && status.error.is_none() && status.gap().is_some() => {
+                reads.failed.extend(status.gap());
+                continue;
+            }
             Phase::Failed if detail.is_none() && is_up_to_storage(aside, &subject, &status) => Some(OVERDUE),
             _ => continue,
         };
+        *counts.entry(detail).or_default() += alike;
         let awaited = status.waits_for.map(|it| format!(", waiting for {it}")).unwrap_or_default();
         let evidence = Evidence::field(&object, "status", status.state.english() + &awaited);
         let pod = aside.pod(&object.namespace, &object.name).ok().map(ObjectRef::pod);
@@ -94,14 +108,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let findings = groups.into_iter().filter_map(|(detail, group)| {
         let (objects, evidence): (Vec<_>, Vec<_>) = group.into_iter().unzip();
-        let summary = say!("waiting for {}", name_some(&objects, 0));
+        let summary = say!("waiting for {}", name_some(&objects, counts[&detail]));
         let finding = about(Severity::Info, &objects, summary, Remedy::advice(say!("")))?;
         Some(recovering(
             Finding { detail: detail.map(str::to_owned), ..finding }.evidence(evidence.into_iter().take(4)),
         ))
     });
+    if let Some(Subject::Object { kind, ns, name }) = unopened.values().flatten().next() {
+        reads.failed.push(sample::left_out(*kind, (ns, name)));
+    }
     let answer = Answered::judged(findings.collect()).blind(reads.failed.clone());
     reads.finish(answer)
+}
+
+/// What the pods of a workload, or the PVCs of a StatefulSet, share.
+fn series(subject: &Subject) -> Option<(Kind, String, String)> {
+    let Subject::Object { kind, ns, name } = subject else { return None };
+    Some((*kind, ns.clone(), name.rsplit_once('-').map_or(name.as_str(), |(stem, _)| stem).to_owned()))
 }
 
 /// A pod may also lack a ConfigMap or a network, and then its error says so.
@@ -148,15 +171,12 @@ fn pvcs(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
         "Pending" => may_be_own(&it.storage_class),
         status => status == "Terminating" && own.contains_key(it.storage_class.as_str()),
     });
-    let names: BTreeSet<&str> = unfinished.map(|it| it.name.as_str()).collect();
-    let mut read = facts.each(names.into_iter().take(OPEN_AT_MOST), |facts, name| pvcs_named(facts, name))?;
+    let (pvcs, mut gaps) = pvcs_among(facts, unfinished.map(|it| it.name.as_str()).collect())?;
     let waits = |pvc: &&Claim| match own.get(pvc.spec.storage_class_name.as_str()) {
         Some(_) if pvc.metadata.deletion_timestamp.is_some() => true,
         Some(class) if pvc.spec.volume_name.is_empty() => is_waiting(pvc, class),
         _ => pvc.status.phase == "Pending" && may_be_own(&pvc.spec.storage_class_name),
     };
-    let pvcs = read.seen.iter().flat_map(|(_, it)| *it).filter(waits);
-    read.blind
-        .pop()
-        .map_or_else(|| Ok(pvcs.map(|it| Subject::of::<Claim>(&it.metadata)).collect()), |it| Err(Gap::Unknown(it)))
+    let pvcs = pvcs.into_iter().filter(waits).map(|it| Subject::of::<Claim>(&it.metadata));
+    gaps.pop().map_or_else(|| Ok(pvcs.collect()), |it| Err(Gap::Unknown(it)))
 }

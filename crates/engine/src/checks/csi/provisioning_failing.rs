@@ -14,15 +14,15 @@ use crate::activity::recovering;
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::csi::events::{is_of, known_error, pvcs_named, subject};
-use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, is_waiting};
-use crate::cluster::csi::{ceph_classes, claim_place, driver_object, filesystem};
+use crate::cluster::csi::events::{is_of, known_error, subject};
+use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, waiting_pvcs};
+use crate::cluster::csi::{claim_place, driver_object, filesystem};
 use crate::cluster::kube::refusal::{granted, refusal};
 use crate::cluster::names::{class_objects, grouped, name_some};
 use crate::cluster::sample;
 use crate::cure::csi_errors::{Cause, restart_plugin};
 use crate::cure::refusal::unbound;
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, kinds, optional};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
 use crate::findings::{about, rules};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::status::{Phase, pvc_events, status};
@@ -74,16 +74,7 @@ pub(crate) struct Waiting<'s> {
 
 /// The PVCs of Ceph that fail to be provisioned, and the failed reads.
 fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, Vec<Unknown>), Gap> {
-    let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
-    let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
-
-    let names: BTreeSet<&str> = pending.map(|row| row.name.as_str()).collect();
-    let listed = (names.len() > OPEN_AT_MOST).then(|| optional(facts.list::<Claim>(None, Select::all())));
-    let listed = listed.transpose()?.flatten();
-    let opened = facts.each(names.into_iter().filter(|_| listed.is_none()), |facts, name| pvcs_named(facts, name))?;
-    let pvcs = opened.seen.iter().flat_map(|(_, pvcs)| pvcs.iter()).chain(listed.unwrap_or_default());
-    let waiting = pvcs.filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
-    let waiting = Vec::from_iter(waiting.filter(|(pvc, class)| is_waiting(pvc, class)));
+    let (waiting, unopened) = waiting_pvcs(facts)?;
     let errors = if waiting.len() > OPEN_AT_MOST { facts.provision_events()? } else { &[] };
     let errors = grouped(errors.iter().map(|it| (subject(it), it)));
     let errors_of = |pvc: &'s Claim| {
@@ -117,7 +108,7 @@ fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, Vec<Unknown>), Ga
     });
     all.extend(alike.into_iter().map(|(claim, class)| Waiting { claim, class, events: errors_of(claim) }));
     let left_out = left_out.first().map(|(pvc, _)| sample::left_out(kinds::CLAIM, sample::name_of(&pvc.metadata)));
-    Ok((all, [opened.blind, read.blind, Vec::from_iter(left_out)].concat()))
+    Ok((all, [unopened, read.blind, Vec::from_iter(left_out)].concat()))
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

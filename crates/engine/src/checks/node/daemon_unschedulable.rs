@@ -21,8 +21,8 @@ use crate::cure::taints::Tainted;
 use crate::cure::workloads::setting::Field;
 use crate::cure::workloads::{placement, setting};
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
-use crate::objects::kube::{Node, Pod};
+use crate::facts::{Facts, Gap, both};
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -164,15 +164,6 @@ fn remedy(reason: Reason, set_in: Option<Text>) -> Remedy {
     };
     // A port that two want may be declared by mistake.
     Remedy::guided(fix).tested_if(reason.field != "hostNetwork")
-}
-
-/// These nodes in full; `None` if they are too many, or one cannot be read.
-fn whole_nodes<'s>(facts: &Facts<'s>, rows: Vec<&NodeRow>) -> Result<Option<Vec<&'s Node>>, Gap> {
-    if rows.len() > OPEN_AT_MOST {
-        return Ok(None);
-    }
-    let opened = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
-    Ok(opened.blind.is_empty().then(|| opened.seen.into_iter().filter_map(|(_, node)| node).collect()))
 }
 
 /// A pod that is bound to a node waits for that one, whatever the others lack.

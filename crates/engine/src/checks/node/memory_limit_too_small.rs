@@ -54,8 +54,6 @@ check! {
 
 /// The exporters, one on each node with Ceph daemons.
 const EXPORTER: &str = "app=rook-ceph-exporter";
-/// Documented in units of 1000; a limit of `2G` is not too small for 2 GiB.
-const SLACK: f64 = 0.9;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let exporters = facts.each([()], |facts, ()| facts.pods_where(&facts.cluster()?.ns, EXPORTER));
@@ -309,7 +307,7 @@ fn below_minimum(cluster: &CephCluster, daemon: &str, limit: &Value) -> Option<F
     let component =
         Component::with_resources_at(kinds::CEPH_CLUSTER.kind, &["spec", "resources", key].map(String::from))?;
     let (minimum, right) = (component.minimum, format!("{}Mi", component.memory));
-    bytes(&text(limit)).filter(|it| *it < f64::from(minimum) * MIB * SLACK)?;
+    bytes(&text(limit)).filter(|it| *it < f64::from(minimum) * MIB * memory::SLACK)?;
     let summary =
         say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum)
             .with_headline(say!(

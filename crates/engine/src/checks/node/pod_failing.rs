@@ -6,10 +6,12 @@ use crate::cluster::kube::pods::is_lost;
 use crate::cluster::names::grouped;
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{all_pods, daemon_of, is_of_rook, other_pods};
+use crate::cluster::sample;
+use crate::cure::workloads::component::Component;
 use crate::cure::workloads::memory;
 use crate::facts::Select;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds, known, optional};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known, optional};
 use crate::findings::{about, failed};
 use crate::objects::kube::Job;
 use crate::objects::kube::OOM_KILLED;
@@ -82,7 +84,9 @@ fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding
         .rows
         .into_iter()
         .filter(|it| !it.is_well() && !it.is_replaced() && !is_lost(nodes.unwrap_or_default(), &it.node));
-    let read = facts.each(rows.take(OPEN_AT_MOST), |facts, row| status(facts, &Subject::pod(row)))?;
+    let (first, others) =
+        sample::split(rows.collect(), |row| (row.status.clone(), Component::of(&row.name).map(|it| it.container)));
+    let read = facts.each([first, others].concat(), |facts, row| status(facts, &Subject::pod(row)))?;
     gaps.extend(read.blind);
     // Before the deadline only an Event shows that a pod cannot be created.
     if read.seen.iter().any(|(row, it)| it.phase == Phase::InProgress && row.status != "Running") {

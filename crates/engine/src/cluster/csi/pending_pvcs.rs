@@ -8,22 +8,36 @@ use super::events::pvcs_named;
 use crate::check::Evidence;
 use crate::cluster::kube::refusal::refusal;
 use crate::cluster::unread::failed;
-use crate::facts::{Facts, Gap, LogLine, OPEN_AT_MOST, both};
+use crate::facts::{Facts, Gap, LogLine, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::{knowledge, time};
 
-/// Each with its StorageClass; a sample if there are many.
-pub fn unprovisioned<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Claim, &'s StorageClass)>, Gap> {
+pub type Unprovisioned<'s> = (&'s Claim, &'s StorageClass);
+
+/// The PVCs of these names. For many names all PVCs are listed, so the result has others too.
+pub(crate) fn pvcs_among<'s>(facts: &Facts<'s>, names: BTreeSet<&str>) -> Result<(Vec<&'s Claim>, Vec<Unknown>), Gap> {
+    if names.len() > OPEN_AT_MOST
+        && let Some(all) = optional(facts.list::<Claim>(None, Select::all()))?
+    {
+        return Ok((all.iter().collect(), Vec::new()));
+    }
+    let opened = facts.each(names, |facts, name| pvcs_named(facts, name))?;
+    Ok((opened.seen.into_iter().flat_map(|(_, it)| it).collect(), opened.blind))
+}
+
+/// Each with its StorageClass, and the failed reads.
+pub(crate) fn waiting_pvcs<'s>(facts: &Facts<'s>) -> Result<(Vec<Unprovisioned<'s>>, Vec<Unknown>), Gap> {
     let (classes, rows) = both(ceph_classes(facts), facts.claims())?;
     let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
-    let names: BTreeSet<&str> = pending.map(|row| row.name.as_str()).collect();
-    let mut opened = facts.each(names.into_iter().take(OPEN_AT_MOST), |facts, name| pvcs_named(facts, name))?;
-    if let Some(unknown) = opened.blind.pop() {
-        return Err(Gap::Unknown(unknown));
-    }
-    let pvcs = opened.seen.into_iter().flat_map(|(_, pvcs)| pvcs);
-    let pvcs = pvcs.filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
-    Ok(pvcs.filter(|(pvc, class)| is_waiting(pvc, class)).collect())
+    let (pvcs, gaps) = pvcs_among(facts, pending.map(|row| row.name.as_str()).collect())?;
+    let pvcs = pvcs.into_iter().filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
+    Ok((pvcs.filter(|(pvc, class)| is_waiting(pvc, class)).collect(), gaps))
+}
+
+/// All of them, or the read that failed.
+pub fn unprovisioned<'s>(facts: &Facts<'s>) -> Result<Vec<Unprovisioned<'s>>, Gap> {
+    let (pvcs, mut gaps) = waiting_pvcs(facts)?;
+    gaps.pop().map_or(Ok(pvcs), |it| Err(Gap::Unknown(it)))
 }
 
 pub(crate) fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {

@@ -21,6 +21,8 @@ use crate::shell::Command;
 const ANY_CONTAINER: u32 = 256;
 /// In MiB: no daemon of Ceph starts with less, and neither does ceph-volume.
 const LEAST_TO_START: f64 = 24.0;
+/// Documented in units of 1000; a limit of `2G` is not too small for 2 GiB.
+pub(crate) const SLACK: f64 = 0.9;
 /// How runc fails to start a container within its limit.
 const NO_ROOM_TO_START: [&str; 2] = ["container init was OOM-killed", "unable to set memory limit to"];
 const LIMIT: &[&str] = &["limits", "memory"];

@@ -14,7 +14,8 @@ use crate::cluster::kube::pods::meant_for;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::node::hostnames::bound_node;
 use crate::cluster::node::placement::{is_custom, is_tolerated};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::cluster::node::whole_nodes;
+use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, PodSpec, Taint, Toleration};
@@ -79,18 +80,14 @@ fn possible_nodes<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<Vec<&'s Nod
 }
 
 /// `None` unless each was read.
-fn nodes<'s>(facts: &Facts<'s>, pinned: Option<String>) -> Result<Option<Vec<&'s Node>>, Gap> {
+pub(super) fn nodes<'s>(facts: &Facts<'s>, pinned: Option<String>) -> Result<Option<Vec<&'s Node>>, Gap> {
     let facts = facts.fresh();
     let rows = optional(facts.nodes())?.unwrap_or_default().iter();
     let rows = Vec::from_iter(rows.filter(|it| pinned.as_ref().is_none_or(|name| it.name == *name)));
-    if rows.len() > OPEN_AT_MOST {
-        return Ok(None);
-    }
-    let read = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
-    Ok(read.seen.into_iter().map(|(_, it)| it).collect::<Option<_>>().filter(|_| read.blind.is_empty()))
+    whole_nodes(&facts, rows)
 }
 
-fn terms(node_affinity: &Value) -> &[Value] {
+pub(super) fn terms(node_affinity: &Value) -> &[Value] {
     node_affinity[REQUIRED]["nodeSelectorTerms"].as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -113,11 +110,11 @@ fn has_labels(spec: &PodSpec, node: &Node) -> bool {
     spec.node_selector.iter().all(|(key, value)| node.metadata.labels.get(key) == Some(value))
 }
 
-fn selects(spec: &PodSpec, node: &Node) -> bool {
+pub(super) fn selects(spec: &PodSpec, node: &Node) -> bool {
     has_labels(spec, node) && any_matches(terms(&spec.affinity["nodeAffinity"]), node)
 }
 
-fn untolerated<'n>(node: &'n Node, spec: &PodSpec) -> impl Iterator<Item = &'n Taint> {
+pub(super) fn untolerated<'n>(node: &'n Node, spec: &PodSpec) -> impl Iterator<Item = &'n Taint> {
     node.spec.taints.iter().filter(|it| !is_tolerated(it, &spec.tolerations))
 }
 
@@ -196,7 +193,7 @@ fn one_term<'v>(expressions: impl IntoIterator<Item = &'v Value>) -> Vec<Value> 
 }
 
 /// `role in (storage)`
-fn query(terms: &[Value]) -> String {
+pub(super) fn query(terms: &[Value]) -> String {
     Vec::from_iter(terms.iter().filter_map(|it| Some(LabelSelector::deserialize(it).ok()?.query()))).join("; ")
 }
 

@@ -13,6 +13,7 @@ use super::objects::Object;
 use super::printed_rows::{self, Rows};
 use super::table::Table;
 use super::{NotReady, Pieces, Said, has_error_word, health, logs, loose, names, said};
+use crate::facts::body::Packer;
 use crate::facts::layout::{directory_of, list_of};
 use crate::facts::newest::newest;
 use crate::facts::notes::{Format, Notes, PART, PARTIAL, WHOLE};
@@ -110,7 +111,7 @@ pub(super) fn gather(
                 let name = if previous { "previous.log" } else { "current.log" };
                 let path = format!("{}/{name}", places::log_path(&ns, &pod, &container));
                 said.extend(said::by_log(&format!("log of {ns}/{pod}/{container}"), log.text));
-                tree.write(&path, log.text.as_bytes().to_vec());
+                tree.write_packed(&path, packed([log.text]));
                 if pod.starts_with(names::OPERATOR) && !previous {
                     all.runs(&ns, &pod);
                 }
@@ -159,6 +160,24 @@ pub(super) fn gather(
     }
     notes.pieces = Pieces { unwell, said, not_ready, left, ..Pieces::default() };
     (tree, notes)
+}
+
+fn packed<'t>(parts: impl IntoIterator<Item = &'t str>) -> Packer {
+    let mut packer = Packer::default();
+    parts.into_iter().for_each(|it| packer.add(it.as_bytes()));
+    packer
+}
+
+/// The drivers of ceph-csi without Rook, in the namespace of their pods if a command names it.
+pub(super) fn drivers(pieces: &[(String, Piece)]) -> Cluster {
+    const NAME: &str = "ceph-csi";
+    let commands = pieces.iter().filter_map(|(_, it)| it.command.as_ref());
+    let is_of_driver = |it: &&Command| {
+        it.ns.as_ref().is_some_and(|it| it.contains("csi"))
+            || matches!(&it.asked, PastedCommand::Logs { of, .. } if of.contains("csi"))
+    };
+    let ns = commands.filter(is_of_driver).find_map(|it| it.ns.clone()).unwrap_or_else(|| NAME.to_owned());
+    Cluster { ns: ns.clone(), name: NAME.to_owned(), operator_ns: ns, external: true, without_rook: true }
 }
 
 fn pasted(origin: &str, words: &str) -> Said {
@@ -437,9 +456,9 @@ impl Gathered {
 
     fn write(&mut self, tree: &mut Tree, now: Option<Timestamp>) {
         for ((kind, ns), objects) in &self.objects {
-            let items = Vec::from_iter(objects.iter().map(|it| &*it.json)).join(",");
-            let list = [r#"{"apiVersion":"v1","items":["#, &items, r#"],"kind":"List"}"#].concat();
-            tree.write(&format!("{}.json", directory_of(*kind, ns)), list.into_bytes());
+            let items = objects.iter().flat_map(|it| [",", &*it.json]).skip(1);
+            let list = [r#"{"apiVersion":"v1","items":["#].into_iter().chain(items).chain([r#"],"kind":"List"}"#]);
+            tree.write_packed(&format!("{}.json", directory_of(*kind, ns)), packed(list));
         }
         for (kind, rows) in &self.rows {
             tree.write(&printed_rows::path(*kind), json!(rows).to_string().into_bytes());

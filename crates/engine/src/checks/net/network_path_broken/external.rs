@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::NOT_PROBED;
-use super::waiting::{Waiting, waiting};
+use super::waiting::{Waiting, is_of_pvc, waiting};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Source, Summary};
 use crate::cluster::mon::EXTERNAL;
 use crate::cluster::names::grouped;
@@ -15,22 +15,21 @@ use crate::findings::about;
 use crate::hop::external::{Failure, connect};
 use crate::hop::requester::{Requester, Role};
 use crate::lang::listed;
-use crate::reads::has_failed;
+use crate::reads::{has_failed, if_offered};
 use crate::say;
 use crate::shell::Command;
 
 pub(super) fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let Waiting { requesters, resources, cephfs_nodes, gaps, .. } = waiting(facts)?;
     if requesters.is_empty() {
-        let failed = Vec::from_iter(gaps.into_iter().filter(has_failed));
+        let failed = Vec::from_iter(gaps.into_iter().filter(|it| has_failed(it) || is_of_pvc(it)));
         return Ok(if failed.is_empty() {
             Answered::NotApplicable(EXTERNAL)
         } else {
             Answered::passed().blind(failed)
         });
     }
-    // EXT002 reports a cluster that does not answer.
-    let Some(mut tried) = optional(facts.ceph_status().and_then(|_| connect(facts, &requesters)))? else {
+    let Some(mut tried) = if_offered(facts.ceph_status().and_then(|_| connect(facts, &requesters)))? else {
         return Ok(Answered::NotApplicable(NOT_PROBED));
     };
     tried.unread.retain(|it| !(is_skipped(it) && it.why == Why::NotCaptured));

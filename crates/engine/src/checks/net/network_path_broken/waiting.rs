@@ -11,7 +11,7 @@ use crate::checks::opr::reconcile_failing::unfinished_resources;
 use crate::cluster::csi::config::is_own;
 use crate::cluster::csi::pending_mounts::mounting;
 use crate::cluster::csi::pending_pvcs::unprovisioned;
-use crate::facts::{Facts, Gap, Unknown};
+use crate::facts::{Fact, Facts, Gap, Unknown, kinds};
 use crate::hop::requester::{Requester, node_plugin, operator, provisioners};
 use crate::objects::kube::StorageClass;
 use crate::products::ceph_csi::family;
@@ -67,8 +67,13 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let (hanging, mut gaps) = reads.take(hanging_nodes(facts)).unwrap_or_default();
     let nodes = hanging.iter().chain(starting.difference(&hanging)).take(NODES);
     requesters.extend(nodes.filter_map(|node| reads.take(node_plugin(facts, node))?));
-    gaps.extend(std::mem::take(&mut reads.failed).into_iter().filter(has_failed));
+    gaps.extend(std::mem::take(&mut reads.failed).into_iter().filter(|it| has_failed(it) || is_of_pvc(it)));
     reads.finish(Waiting { requesters, resources, cephfs_nodes, has_hung: !hanging.is_empty(), gaps })
+}
+
+/// PVCs are opened only if the table shows them as Pending, so this gap hides a request.
+pub(super) fn is_of_pvc(gap: &Unknown) -> bool {
+    matches!(gap.fact, Fact::List { kind, .. } if kind == kinds::CLAIM)
 }
 
 /// Whether its driver connects to this cluster's daemons. That of NFS connects to a gateway.

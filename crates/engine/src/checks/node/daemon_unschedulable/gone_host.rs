@@ -5,11 +5,12 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Remedy, Text};
+use crate::cluster::node::whole_nodes;
 use crate::cure::commands::ceph_call;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, both};
+use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
-use crate::objects::kube::{Node, Pod};
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::{Command, Effect};
 
@@ -21,11 +22,11 @@ fn newcomers<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Vec<&'s str>, Gap> {
     let (nodes, (osds, cluster)) =
         both(facts.nodes(), both(facts.osd_pods().settled(), facts.ceph_cluster().settled()))?;
     let (Ok(osds), Ok(cluster)) = (osds, cluster) else { return Ok(Vec::new()) };
-    let bare = nodes.iter().filter(|node| osds.iter().all(|osd| osd.node != node.name)).take(OPEN_AT_MOST);
-    let opened = facts.each(bare, |facts, row| facts.object::<Node>("", &row.name))?;
+    let bare = nodes.iter().filter(|node| osds.iter().all(|osd| osd.node != node.name));
+    let bare = whole_nodes(facts, bare.collect())?.unwrap_or_default();
     let lost = pod.metadata.creation_timestamp.and_then(|at| at.checked_sub(AHEAD).ok());
     let since = lost.max(cluster.metadata.creation_timestamp);
-    let new = opened.seen.iter().filter_map(|(_, node)| *node).map(|node| &node.metadata);
+    let new = bare.into_iter().map(|node| &node.metadata);
     let new = new.filter(|meta| meta.creation_timestamp > since);
     Ok(new.map(|meta| meta.labels.get("kubernetes.io/hostname").unwrap_or(&meta.name).as_str()).collect())
 }

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::scheduler::Reason;
-use super::whole_nodes;
 use crate::action::{Mutation, Object};
 use crate::cluster::kube::pods::required_terms;
+use crate::cluster::node::whole_nodes;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};

@@ -1,9 +1,9 @@
 //! A request of a pending pod that exceeds every node that it may run on, even an empty one.
 
 use super::scheduler::Reason;
-use super::whole_nodes;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::node::hostnames::bound_node;
+use crate::cluster::node::whole_nodes;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
 use crate::say;
