@@ -1,12 +1,12 @@
 //! Which disks of the nodes are blank, where the cluster shows them: by the Local Storage Operator, by Rook's discover
 //! daemon, and as free local volumes of block mode.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
 use crate::check::Text;
-use crate::facts::{Facts, Gap, Select, kinds};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, PersistentVolume};
 use crate::objects::local_storage::DiscoveryResult;
@@ -17,8 +17,6 @@ use crate::trace::Asking;
 /// Shows the disks of a host.
 pub(super) const LSBLK: &str = "lsblk -o NAME,TYPE,SIZE,FSTYPE";
 
-/// Maximum number of volumes read, and of disks shown per node.
-const AT_MOST: usize = 50;
 const TOLD: usize = 12;
 
 /// The disks of a node by name, each with its size, and why it is not blank.
@@ -156,7 +154,12 @@ fn local_volumes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PersistentVolume>, Gap
         classes.iter().any(|it| it.metadata.name == class && it.provisioner == "kubernetes.io/no-provisioner")
     };
     let free = rows.iter().filter(|row| row.status == "Available" && is_local(&row.storage_class));
-    let opened = facts.each(free.take(AT_MOST), |facts, row| facts.object::<PersistentVolume>("", &row.name))?;
+    let free = BTreeSet::from_iter(free.map(|row| &row.name));
+    if free.len() > OPEN_AT_MOST {
+        let all = facts.list::<PersistentVolume>(None, Select::all())?;
+        return Ok(all.iter().filter(|it| free.contains(&it.metadata.name)).collect());
+    }
+    let opened = facts.each(free, |facts, name| facts.object::<PersistentVolume>("", name))?;
     Ok(opened.seen.into_iter().filter_map(|(_, volume)| volume).collect())
 }
 

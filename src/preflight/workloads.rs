@@ -1,14 +1,16 @@
 //! Memory limits, placement and priority classes in manifests, by the table of components that a diagnosis uses.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::fields::is_open;
-use super::files::{Files, Manifest};
+use super::files::Files;
 use super::{Answer, Reason};
 use crate::checks::node::{daemon_unschedulable, memory_limit_too_small};
 use crate::cure::workloads::written::{self, Fault};
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Facts, Source, optional};
+use crate::lang::listed;
 use crate::say;
 
 pub(super) async fn check(
@@ -17,6 +19,7 @@ pub(super) async fn check(
     timeout: Duration,
     answer: &mut Answer,
 ) {
+    let mut classes = BTreeSet::new();
     for (kind, manifest) in files.manifests.iter().filter_map(|it| Some((it.known()?, it))) {
         let all = written::of(&manifest.object);
         let mut faults = Vec::from_iter(all.iter().flat_map(|it| it.faults()));
@@ -39,13 +42,20 @@ pub(super) async fn check(
         // Several components share the settings for all.
         faults.sort_by(|one, other| one.pointer.cmp(&other.pointer));
         faults.dedup_by(|one, other| one.pointer == other.pointer);
-        answer.reasons.extend(faults.into_iter().filter_map(|it| reason(manifest, it)));
+        for Fault { pointer, is_killed, severity, summary } in faults {
+            if manifest.object.pointer(&pointer).is_some_and(|it| is_open(&it.to_string())) {
+                answer.notes.push(say!("{}: not checked, as it has a variable", manifest.spot(&pointer)));
+                continue;
+            }
+            let check = if is_killed { &memory_limit_too_small::CHECK } else { &daemon_unschedulable::CHECK };
+            answer.reasons.push(Reason { severity, ..Reason::at(manifest, &pointer, summary).of_check(check) });
+        }
+        classes.extend(all.iter().filter_map(|it| it.own_priority_class()));
     }
-}
-
-/// `None` for a value that is not filled in.
-fn reason(manifest: &Manifest, Fault { pointer, is_killed, severity, summary }: Fault) -> Option<Reason> {
-    let is_known = manifest.object.pointer(&pointer).is_none_or(|it| !is_open(&it.to_string()));
-    let check = if is_killed { &memory_limit_too_small::CHECK } else { &daemon_unschedulable::CHECK };
-    is_known.then(|| Reason { severity, ..Reason::at(manifest, &pointer, summary).of_check(check) })
+    classes.retain(|name| files.of_kind("PriorityClass").all(|it| it.name() != *name));
+    if !classes.is_empty() {
+        answer
+            .notes
+            .push(say!("not checked: whether PriorityClass {} exists. Without it no pod is created", listed(classes)));
+    }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Proposal;
-use super::gate::Gate;
+use super::gate::{Gate, may_stop};
 use super::mounts::consumers;
 use super::next::{evictable, pod_names, unmanaged};
 use super::task::{Task, names};
@@ -38,7 +38,7 @@ pub(crate) fn batches(facts: &Facts<'_>, nodes: &[String]) -> Result<Vec<Vec<Str
         domains[at].push(node.clone());
     }
     let split = domains.into_iter().map(|nodes| {
-        let is_together = nodes.len() == 1 || (Gate::MayStop { nodes: nodes.clone() }).judge(facts)? == Held::Yes;
+        let is_together = nodes.len() == 1 || may_stop(facts, &placement, &nodes)? == Held::Yes;
         Ok(if is_together { vec![nodes] } else { nodes.into_iter().map(|it| vec![it]).collect() })
     });
     Ok(all(split)?.concat())
@@ -47,7 +47,8 @@ pub(crate) fn batches(facts: &Facts<'_>, nodes: &[String]) -> Result<Vec<Vec<Str
 pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposal, Gap> {
     let nodes = batches.concat();
     let mut plan = Proposal::begin(facts, say!("drain {}", names(&nodes)))?;
-    let may_stop = all(batches.iter().map(|it| Gate::MayStop { nodes: it.clone() }.judge(facts)));
+    let placement = Placement::read(facts, true)?;
+    let may_stop = all(batches.iter().map(|it| may_stop(facts, &placement, it)));
     let drivers = all(nodes.iter().map(|it| facts.object::<CsiNode>("", it)));
     let (((may_stop, pods), consumers), _) =
         both(both(both(may_stop, evictable(facts, &nodes)), consumers(facts)), drivers)?;
@@ -63,8 +64,8 @@ pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposa
             pod_names(ephemeral)
         ));
     }
-    let is_pinned =
-        |pod: &&Pod| nodes.contains(&pod.spec.node_name) && !pods.iter().any(|it| it.metadata.uid == pod.metadata.uid);
+    let evicted = BTreeSet::from_iter(pods.iter().map(|it| &it.metadata.uid));
+    let is_pinned = |pod: &&Pod| !evicted.contains(&pod.metadata.uid) && nodes.contains(&pod.spec.node_name);
     let pinned = Vec::from_iter(consumers.into_iter().filter(is_pinned));
     if !pinned.is_empty() {
         plan.notes
@@ -74,7 +75,7 @@ pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposa
         if at > 0 {
             plan.wait(Gate::BudgetsOpen);
         }
-        add_batch(facts, &mut plan, batch, !pinned.iter().any(|it| batch.contains(&it.spec.node_name)))?;
+        add_batch(facts, &placement, &mut plan, batch, !pinned.iter().any(|it| batch.contains(&it.spec.node_name)))?;
     }
     let order = some_of(batches.iter().map(|it| it.join("+")), 6);
     plan.outline = vec![
@@ -114,11 +115,14 @@ pub(super) fn cordon(facts: &Facts<'_>, nodes: &[String]) -> Result<Task, Gap> {
     Ok(Task::Cordon { nodes: open.map(|it| it.name.clone()).collect(), cordon: true })
 }
 
-fn add_batch(facts: &Facts<'_>, plan: &mut Proposal, batch: &[String], can_unmount: bool) -> Result<(), Gap> {
-    let ((placement, dump), (mut mons, marked)) = both(
-        both(Placement::read(facts, true), facts.osd_dump()),
-        both(mons_on(facts, batch), facts.marked_deployments()),
-    )?;
+fn add_batch(
+    facts: &Facts<'_>,
+    placement: &Placement<'_>,
+    plan: &mut Proposal,
+    batch: &[String],
+    can_unmount: bool,
+) -> Result<(), Gap> {
+    let (dump, (mut mons, marked)) = both(facts.osd_dump(), both(mons_on(facts, batch), facts.marked_deployments()))?;
     let (nodes, here) = (batch.to_vec(), placement.osds_on(batch));
     let unflagged = dump.osds.iter().filter(|it| here.contains(&it.osd) && !it.state.iter().any(|it| it == "noout"));
     mons.retain(|mon| !marked.iter().any(|it| it.metadata.name == format!("rook-ceph-mon-{mon}")));

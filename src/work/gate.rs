@@ -126,7 +126,9 @@ impl Gate {
                 let held = closed.map_or(Held::Yes, |it| Held::No(say!("{} allows no disruption", it.metadata.name)));
                 unread.pop().map_or(Ok(held), |it| Err(Gap::Unknown(it)))
             }
-            Self::MayStop { nodes } => may_stop(facts, nodes),
+            Self::MayStop { nodes } => {
+                may_stop(facts, &both(Placement::read(facts, true), Quorum::read(facts))?.0, nodes)
+            }
             Self::Unmounted { nodes } => are_unmounted(facts, nodes),
             Self::NodesReady { nodes } => {
                 let ready = BTreeSet::from_iter(facts.nodes()?.iter().filter(|it| it.is_ready()).map(|it| &it.name));
@@ -218,8 +220,8 @@ fn osds_up(facts: &Facts<'_>) -> Result<Held, Gap> {
     Ok(Held::when(down.is_empty(), || say!("{} is not up", osd_names(down))))
 }
 
-fn may_stop(facts: &Facts<'_>, nodes: &[String]) -> Result<Held, Gap> {
-    let ((placement, quorum), tree) = both(both(Placement::read(facts, true), Quorum::read(facts)), facts.osd_tree())?;
+pub(super) fn may_stop(facts: &Facts<'_>, placement: &Placement<'_>, nodes: &[String]) -> Result<Held, Gap> {
+    let (quorum, tree) = both(Quorum::read(facts), facts.osd_tree())?;
     let osds = placement.osds_on(nodes);
     if quorum.ends_without_nodes(nodes) {
         return Ok(Held::No(say!("the remaining monitors would have no quorum: all of Ceph stops")));

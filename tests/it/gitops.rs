@@ -421,7 +421,7 @@ fn mistakes_beside_the_first_field_are_found() {
         let mds = format!("  metadataServer: {{activeCount: 1, resources: {{limits: {{memory: {limit}}}}}}}\n");
         format!("apiVersion: ceph.rook.io/v1\nkind: CephFilesystem\nmetadata: {{name: a}}\nspec:\n{pools}{mds}")
     };
-    check("-f", &[("a.yaml", &filesystem("256Mi"))], NO, &["memory limit of the MDS"]);
+    check("-f", &[("a.yaml", &filesystem("256Mi"))], NO, &["memory limit of mds is 256Mi"]);
     check("-f", &[("a.yaml", &filesystem("1Gi"))], YES, &[]);
     let values = |key: &str| format!("cephClusterSpec:\n  mon: {{count: 3}}\ncsi:\n  {key}\n");
     check("-f", &[("values.yaml", &values("enableRbdDriver: false"))], NO, &["a value of the chart rook-ceph;"]);

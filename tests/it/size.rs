@@ -148,17 +148,30 @@ fn one_answer_stands_for_the_others_once_the_first_is_fixed() {
     }
 }
 
+/// A PVC that was created two seconds before the recording.
+fn new_pvc(tree: &mut Tree, name: &str) {
+    let metadata = json!({"name": name, "namespace": "apps", "creationTimestamp": "2024-07-09T07:52:29Z"});
+    let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata,
+        "spec": {"storageClassName": "rook-ceph-block"}, "status": {"phase": "Pending"}});
+    tree.write(&format!("namespaces/apps/core/persistentvolumeclaims/{name}.yaml"), pvc.to_string().into_bytes());
+}
+
 #[test]
 fn every_request_that_waits_is_counted() {
-    let diagnosis = with_many(|tree, name, _| {
-        let spec = json!({"storageClassName": "rook-ceph-block"});
-        let metadata = json!({"name": name, "namespace": "apps", "creationTimestamp": "2024-07-09T07:52:29Z"});
-        let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec,
-            "status": {"phase": "Pending"}});
-        tree.write(&format!("namespaces/apps/core/persistentvolumeclaims/{name}.yaml"), pvc.to_string().into_bytes());
-    });
-    let waiting = diagnosis.findings.iter().find(|it| it.check.code == "CSI028").unwrap().finding.summary.english();
-    assert!(waiting.matches("app-").count() == 4 && waiting.ends_with(&format!(" {} more", MANY - 4)), "{waiting}");
+    for suffix in ["", "-data"] {
+        let diagnosis = with_many(|tree, name, _| new_pvc(tree, &format!("{name}{suffix}")));
+        let waiting = diagnosis.findings.iter().find(|it| it.check.code == "CSI028").unwrap();
+        let waiting = waiting.finding.summary.english();
+        assert!(waiting.matches("app-").count() == 4 && waiting.ends_with(&format!(" {} more", MANY - 4)), "{waiting}");
+    }
+}
+
+#[test]
+fn new_pvcs_do_not_hide_one_that_is_stuck() {
+    let last = format!("app-{MANY}");
+    let diagnosis =
+        with_many(|tree, name, _| if name == last { pvc(tree, name, "", "Pending") } else { new_pvc(tree, name) });
+    assert_eq!(counts(&diagnosis, "CSI010"), [1].into());
 }
 
 #[test]

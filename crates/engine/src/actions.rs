@@ -20,9 +20,10 @@ use crate::checks::img::toolbox_stale::toolbox;
 use crate::cluster::kube::quantity;
 use crate::cluster::rook::operator::operator;
 use crate::cure::commands::{ceph_shell, data_shell};
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::facts::{Facts, Gap, Select, both};
 use crate::hazard::Hazard;
 use crate::lang::listed;
+use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::Deployment;
 use crate::shell::{Command, Platform};
 use crate::{hazards, movement, say};
@@ -48,10 +49,13 @@ struct Cluster<'f, 's>(&'f Facts<'s>);
 
 /// Until this has run, no change of a remedy is runnable.
 pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
+    let has_drivers = || {
+        let drivers = facts.cluster().and_then(|it| facts.list::<Driver>(Some(&it.operator_ns), Select::all()));
+        drivers.is_ok_and(|it| !it.is_empty())
+    };
     let needs_operator = |step: &Command| {
         let mut objects = step.writes().iter().filter_map(Mutation::object);
-        step.platform() == Platform::Rook
-            || (objects.any(|it| it.kind == action::Kind::Driver) && facts.installed(kinds::DRIVER) != Ok(true))
+        step.platform() == Platform::Rook || (objects.any(|it| it.kind == action::Kind::Driver) && !has_drivers())
     };
     if let Some(cluster) = facts.cluster().ok().filter(|it| it.without_rook)
         && remedy.steps.iter().any(needs_operator)

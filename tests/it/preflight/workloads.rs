@@ -51,3 +51,19 @@ fn a_placement_or_a_request_is_judged_by_the_nodes() {
         assert!(objections(&right, true).is_empty() && objections(&wrong, false).is_empty(), "{right}");
     }
 }
+
+#[test]
+fn the_workloads_that_no_operator_writes_are_judged_too() {
+    let objections = |kind: &str, name: &str, selector: &str, limit: &str| {
+        let pod = format!(
+            "nodeSelector: {{{selector}}}, containers: [{{name: {name}, resources: {{limits: {{memory: {limit}}}}}}}]"
+        );
+        let head = format!("apiVersion: apps/v1\nkind: {kind}\nmetadata: {{name: {name}, namespace: rook-ceph}}");
+        let text = format!("{head}\nspec: {{template: {{spec: {{{pod}}}}}}}\n");
+        against(&ask(&[&text], Some(base("healthy-classic-podnet"))))
+    };
+    assert_eq!(objections("Deployment", "rook-ceph-operator", "", "10Mi"), ["NODE009@4"]);
+    assert_eq!(objections("Deployment", "rook-ceph-operator", "role: none", "1Gi"), ["NODE008@4"]);
+    assert!(objections("Deployment", "rook-ceph-operator", "", "1Gi").is_empty());
+    assert!(objections("DaemonSet", "ovs-ovn-dpdk", "role: none", "1Gi").is_empty());
+}

@@ -41,6 +41,10 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
     let drivers = || if check.area == Area::Csi { installations(facts).map(drop) } else { Ok(()) };
     let clusters = || facts.ceph_clusters().and(facts.list::<CephCluster>(None, Select::all()));
     let without_cluster = || match clusters().map(drop).or_else(unless_unknown).and_then(|()| drivers()) {
+        // A paste has no list of them, but names of its own.
+        Err(_) if facts.is_without_rook() && facts.ceph_clusters().is_err() => {
+            outcome(Status::NotApplicable, Some(say!("there is no CephCluster")), Vec::new(), &view)
+        }
         Err(Gap::Unknown(unknown)) => outcome(Status::Unknown, Some(unknown_reason(&unknown)), vec![unknown], &view),
         _ => outcome(Status::NotApplicable, Some(say!("there is no CephCluster")), Vec::new(), &view),
     };

@@ -78,10 +78,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (subjects, detail) in requests.chain([(starting.map(Subject::pod).collect(), Some(STARTING))]) {
         let (first, rest) = sample::split(subjects, series);
         opened.extend(first.into_iter().map(|it| (it, detail)));
-        others.extend(rest);
+        others.extend(rest.into_iter().map(|it| (it, detail)));
     }
     // One that is not opened is counted with the first of its series.
-    let mut unopened = grouped(others.into_iter().map(|it| (series(&it), it)));
+    let mut unopened = grouped(others.into_iter().map(|it| (series(&it.0), it)));
     let mut counts: BTreeMap<Option<&str>, usize> = BTreeMap::new();
     let mut groups: BTreeMap<Option<&str>, Vec<(ObjectRef, Evidence)>> = BTreeMap::new();
     for (subject, detail) in opened {
@@ -106,6 +106,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let pod = aside.pod(&object.namespace, &object.name).ok().map(ObjectRef::pod);
         groups.entry(detail).or_default().push((pod.filter(|it| *it == object).unwrap_or(object), evidence));
     }
+    // The others wait too, by their rows.
+    for (_, detail) in unopened.values().flatten() {
+        let group = counts.iter_mut().find(|(it, _)| (**it == Some(STARTING)) == (*detail == Some(STARTING)));
+        group.into_iter().for_each(|(_, count)| *count += 1);
+    }
     let findings = groups.into_iter().filter_map(|(detail, group)| {
         let (objects, evidence): (Vec<_>, Vec<_>) = group.into_iter().unzip();
         let summary = say!("waiting for {}", name_some(&objects, counts[&detail]));
@@ -114,7 +119,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Finding { detail: detail.map(str::to_owned), ..finding }.evidence(evidence.into_iter().take(4)),
         ))
     });
-    if let Some(Subject::Object { kind, ns, name }) = unopened.values().flatten().next() {
+    if let Some((Subject::Object { kind, ns, name }, _)) = unopened.values().flatten().next() {
         reads.failed.push(sample::left_out(*kind, (ns, name)));
     }
     let answer = Answered::judged(findings.collect()).blind(reads.failed.clone());

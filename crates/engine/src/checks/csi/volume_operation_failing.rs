@@ -7,6 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::cluster::csi::events::{current, newest_by, pvcs_named, subject};
 use crate::cluster::csi::{ceph_classes, driver_object};
 use crate::cluster::names::{class_objects, grouped, name_some};
+use crate::cluster::sample::left_out;
 use crate::cure::csi_errors::Cause;
 use crate::facts::Select;
 use crate::facts::tables::VolumeRow;
@@ -125,14 +126,18 @@ fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>
     let (classes, mut reads, mut all) = (ceph_classes(facts)?, Reads::default(), Vec::new());
     let is_own = |class: &str| classes.contains_key(class);
     let pvcs = reads.take(facts.claims()).into_iter().flatten();
-    for row in pvcs.filter(|it| it.status == "Lost" && is_own(&it.storage_class)).take(SHOWN) {
+    let lost = Vec::from_iter(pvcs.filter(|it| it.status == "Lost" && is_own(&it.storage_class)));
+    gaps.extend(lost.get(SHOWN).map(|it| left_out(kinds::CLAIM, ("", &it.name))));
+    for row in lost.into_iter().take(SHOWN) {
         let named = reads.take(pvcs_named(facts, &row.name)).into_iter().flatten();
         all.extend(named.filter(|it| it.spec.volume_name == row.volume).map(|it| Subject::of::<Claim>(&it.metadata)));
     }
     let has_pvc = |pv: &VolumeRow| facts.claims().is_ok_and(|all| all.iter().any(|it| it.volume == pv.name));
     let is_left = |pv: &&VolumeRow| pv.status == "Failed" || (pv.status == "Terminating" && !has_pvc(pv));
     let pvs = reads.take(facts.volumes()).into_iter().flatten().filter(|it| is_own(&it.storage_class)).filter(is_left);
-    all.extend(pvs.take(SHOWN).map(|it| Subject::object(kinds::PERSISTENT_VOLUME, "", &it.name)));
+    let pvs = Vec::from_iter(pvs);
+    gaps.extend(pvs.get(SHOWN).map(|it| left_out(kinds::PERSISTENT_VOLUME, ("", &it.name))));
+    all.extend(pvs.iter().take(SHOWN).map(|it| Subject::object(kinds::PERSISTENT_VOLUME, "", &it.name)));
     all.extend(reads.take(expanding(facts)).into_iter().flatten());
     // A row does not show that an attachment is being deleted.
     if reads.take(facts.attachments()).is_some_and(|rows| !rows.is_empty()) {
@@ -142,6 +147,7 @@ fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>
                 && classes.values().any(|class| class.provisioner == it.spec.attacher)
         }));
         deleted.sort_by_key(|it| it.metadata.deletion_timestamp);
+        gaps.extend(deleted.get(SHOWN).map(|it| left_out(kinds::VOLUME_ATTACHMENT, ("", &it.metadata.name))));
         all.extend(deleted.iter().take(SHOWN).map(|it| Subject::of::<VolumeAttachment>(&it.metadata)));
     }
     gaps.append(&mut reads.failed);

@@ -14,12 +14,14 @@ use crate::{knowledge, time};
 
 pub type Unprovisioned<'s> = (&'s Claim, &'s StorageClass);
 
-/// The PVCs of these names. For many names all PVCs are listed, so the result has others too.
+/// The PVCs of these names. For many names all PVCs are listed, the oldest first, so the result has others too.
 pub(crate) fn pvcs_among<'s>(facts: &Facts<'s>, names: BTreeSet<&str>) -> Result<(Vec<&'s Claim>, Vec<Unknown>), Gap> {
     if names.len() > OPEN_AT_MOST
         && let Some(all) = optional(facts.list::<Claim>(None, Select::all()))?
     {
-        return Ok((all.iter().collect(), Vec::new()));
+        let mut all = Vec::from_iter(all);
+        all.sort_by_key(|it| it.metadata.creation_timestamp);
+        return Ok((all, Vec::new()));
     }
     let opened = facts.each(names, |facts, name| pvcs_named(facts, name))?;
     Ok((opened.seen.into_iter().flat_map(|(_, it)| it).collect(), opened.blind))

@@ -9,7 +9,8 @@ pub(crate) fn is_missed(facts: &Facts<'_>, unknown: &Unknown) -> Result<bool, Ga
     let Unknown { fact: Fact::List { kind, .. }, why: Why::NotCaptured } = unknown else { return Ok(true) };
     let facts = facts.fresh();
     let is_in_use = if *kind == kinds::VOLUME_SNAPSHOT {
-        let all = facts.list::<Deployment>(None, Select::all());
+        // Ceph's daemons have this label, and can be thousands.
+        let all = facts.list::<Deployment>(None, Select::label("!rook_cluster"));
         all.map(|all| all.iter().any(|it| it.metadata.name.contains("snapshot-controller")))
     } else if [kinds::OBJECT_ZONE, kinds::OBJECT_ZONE_GROUP].contains(kind) {
         let all = facts.list::<ObjectStore>(Some(&facts.cluster()?.ns), Select::all());

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::check::Place;
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, PodRowTable, Unknown, both};
+use crate::facts::{Each, Facts, Gap, PodRowTable, Settled, Unknown, both, known};
 
 /// Rook's own pods as rows: the daemons, the operator and CSI.
 pub(crate) struct RookPods<'s> {
@@ -30,12 +30,13 @@ pub(crate) fn rook_pods<'s>(facts: &Facts<'s>) -> Result<RookPods<'s>, Gap> {
     let tables = facts.each(tables, |facts, table| table(facts))?;
     let rows = tables.seen.iter().flat_map(|(_, rows)| rows.iter());
     // Drivers that someone installed without Rook may share their namespace with those of other storage.
-    let plugins = if facts.is_without_rook() { Some(plugins(&facts.fresh())?) } else { None };
+    let mut blind = tables.blind;
+    let plugins = if facts.is_without_rook() { known(plugins(&facts.fresh()).settled()?, &mut blind) } else { None };
     let is_ours = |row: &&PodRow| match &plugins {
         Some(plugins) => plugins.iter().any(|plugin| plugin.owns(row)),
         None => is_of_rook(&row.name),
     };
-    Ok(RookPods { rows: rows.filter(is_ours).collect(), blind: tables.blind })
+    Ok(RookPods { rows: rows.filter(is_ours).collect(), blind })
 }
 
 /// The operator's namespace may hold other people's pods.

@@ -52,7 +52,7 @@ const NODE_PLUGIN: SetIn = SetIn::Csi { section: "nodePlugin", word: "PLUGIN" };
 
 /// The first match counts.
 #[rustfmt::skip]
-pub(super) const TABLE: &[Component] = &[
+pub(super) static TABLE: &[Component] = &[
     row(&["rook-ceph-operator"], "rook-ceph-operator", SetIn::Workload, [0, 512], false),
     row(&["rook-ceph-mon-"], "mon", cluster("mon", "mon", "mon"), [1024, 1024], false),
     row(&["rook-ceph-mgr-"], "mgr", cluster("mgr", "mgr", "mgr"), [512, 512], true),

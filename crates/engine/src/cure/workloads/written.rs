@@ -110,6 +110,11 @@ impl<'o> Written<'o> {
         !terms(self.get(&self.node_affinity)).is_empty() || self.get(&self.node_selector).is_object()
     }
 
+    /// The PriorityClass that it names, unless that is one of Kubernetes.
+    pub fn own_priority_class(&self) -> Option<&'o str> {
+        self.get(&self.priority_class).as_str().filter(|it| !it.is_empty() && !it.starts_with("system-"))
+    }
+
     /// The faults that need no cluster.
     pub fn faults(&self) -> impl Iterator<Item = Fault> + use<> {
         self.memory_limit().into_iter().chain(self.priority_class())
@@ -121,12 +126,14 @@ impl<'o> Written<'o> {
         let limit = text(self.get(&pointer));
         let least = f64::from(usual) * MIB / 8.0 * SLACK;
         bytes(&limit).filter(|it| self.component.minimum == 0 && *it > 0.0 && *it < least)?;
-        // A plugin that is nearly idle gets by with little.
-        let is_plugin = self.component.is_of_network() || matches!(self.component.set_in, SetIn::Csi { .. });
+        // A plugin that is nearly idle gets by with little, and so does the Job that prints a version.
+        let needs_little = self.component.container == "cmd-reporter"
+            || self.component.is_of_network()
+            || matches!(self.component.set_in, SetIn::Csi { .. });
         Some(Fault {
             pointer,
             is_killed: true,
-            severity: if is_plugin { Severity::Info } else { Severity::Warning },
+            severity: if needs_little { Severity::Info } else { Severity::Warning },
             summary: say!(
                 "the memory limit of {} is {}, far below the usual {} MiB: under load it is OOM-killed",
                 self.name,
@@ -197,5 +204,7 @@ pub fn new_on_nodes(facts: &Facts<'_>, now: Option<&Value>, planned: &Value) -> 
     let Some(nodes) = nodes(facts, None)?.filter(|it| !it.is_empty()) else { return Ok(None) };
     let faults = |object| Vec::from_iter(of(object).iter().filter_map(|it| it.on_nodes(&nodes)));
     let known = now.map(faults).unwrap_or_default();
-    Ok(Some(faults(planned).into_iter().filter(|it| !known.contains(it)).collect()))
+    // A new DaemonSet may be meant for other nodes, such as those of another architecture.
+    let severity = if now.is_none() && planned["kind"] == "DaemonSet" { Severity::Info } else { Severity::Warning };
+    Ok(Some(faults(planned).into_iter().filter(|it| !known.contains(it)).map(|it| Fault { severity, ..it }).collect()))
 }
