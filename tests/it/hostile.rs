@@ -200,9 +200,8 @@ fn bombs_are_refused_and_named() {
     for _ in 0..200_000 {
         many.write_all(empty.as_bytes()).unwrap();
     }
-    let many = Tree::from_archive("x", &many.finish().unwrap()).unwrap();
-    assert!(many.cut().unwrap().contains("more files than are read"));
-    is_diagnosed_but(many, "NotCaptured");
+    let refusal = Tree::from_archive("x", &many.finish().unwrap()).map(drop).unwrap_err();
+    assert!(refusal.to_string().contains("more than 200,000 files"), "{refusal}");
 }
 
 #[test]

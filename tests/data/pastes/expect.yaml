@@ -110,5 +110,5 @@ csi-user-without-osd-cap: {codes: [CSI026], says: [client.csi-cephfs-node has no
 csi-user-with-its-caps: {codes: []}
 event-followed-by-its-symptom: {codes: [NODE019], says: [Module rbd not found], never: [cause not established]}
 csi-user-with-wrapped-caps: {codes: []}
-plain-ceph-csi-port: {codes: [NODE019], says: [port of this CSI container, where ceph-csi was installed from], never: [rook-ceph, patch drivers, get cephclusters]}
-plain-ceph-csi-node-down: {codes: [NODE001], exit: 2, says: [node w1 is not Ready]}
+plain-ceph-csi-port: {codes: [NODE019], says: [port of this CSI container, where ceph-csi was installed from], never: [-n rook-ceph, rook-ceph-operator, patch drivers, get cephclusters]}
+plain-ceph-csi-node-down: {codes: [NODE001], says: [node w1 is not Ready]}

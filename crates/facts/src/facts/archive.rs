@@ -43,6 +43,8 @@ const STANDARD_INPUT: &str = "-";
 
 const TOO_LARGE: &str = "larger than 1 GiB, not read";
 const TOO_MUCH: &str = "the archive holds more than 1 GiB, compressed; not read";
+const TOO_MANY_FILES: &str =
+    "it holds more than 200,000 files: unpack it, remove the namespaces that do not matter, and specify the directory";
 const LINK: &str = "a link or a device, not followed";
 
 /// Why a bundle could not be opened.
@@ -253,10 +255,10 @@ impl Opener {
         Ok((body, read))
     }
 
-    /// One file more. An error where there are too many.
-    fn counted(&mut self) -> io::Result<()> {
+    /// One file more. An archive with too many is refused whole.
+    fn counted(&mut self) -> Result<(), String> {
         self.count += 1;
-        if self.count > ENTRIES { Err(io::Error::new(TOO_MANY, "it holds more than 200,000 files")) } else { Ok(()) }
+        if self.count > ENTRIES { Err(TOO_MANY_FILES.into()) } else { Ok(()) }
     }
 
     /// Whether more was unpacked than may be.

@@ -83,8 +83,19 @@ static OF_CEPH_CSI: Signs = Signs::new(&[
     "\"cephfs.csi.ceph.com",
 ]);
 /// Also those of the ceph-csi-operator, whose ServiceAccounts and roles begin alike.
-static OF_ROOK: Signs =
-    Signs::new(&["rook", "Rook", "openshift-storage", " | op-", "ctrlplugin", "plugin-sa", "plugin-cr"]);
+static OF_ROOK: Signs = Signs::new(&[
+    "rook-",
+    "rook.",
+    "rook/",
+    "rook ",
+    "rook\n",
+    "Rook",
+    "openshift-storage",
+    " | op-",
+    "ctrlplugin",
+    "plugin-sa",
+    "plugin-cr",
+]);
 
 static OF_NETWORK: Signs = Signs::new(&["multus", "kube-ovn", "whereabouts", "ovs-ovn", "cilium"]);
 static OF_STORAGE: Signs = Signs::new(&["rook", "ceph", "Ceph", "rbd"]);

@@ -73,14 +73,17 @@ impl<'o> Walk<'o> {
         Self { opener, tree: Tree::default(), name, depth, archive, end: 0, long_name: None }
     }
 
-    /// Whether all was read. Only a failure at the very first is an error: a later one cuts the tree.
+    /// Whether all was read. A failure at the very first, or too many files, is an error; a later failure cuts the tree.
     fn all<R: Read>(&mut self, entries: tar::Entries<'_, R>) -> Result<bool, String> {
         // Raw entries, because the library would read a long name of any length into memory.
         for (count, entry) in entries.raw(true).enumerate() {
             let step = match entry {
                 Err(error) if count == 0 => return Err(error.to_string()),
                 Err(error) => Err(error),
-                Ok(mut entry) => self.opener.counted().and_then(|()| self.entry(&mut entry)),
+                Ok(mut entry) => {
+                    self.opener.counted()?;
+                    self.entry(&mut entry)
+                }
             };
             if let Err(error) = step {
                 self.tree.cut_off(lost(&error));

@@ -10,7 +10,7 @@ const TEXTS: usize = 200;
 /// Of all texts together.
 const BYTES: usize = 128 << 20;
 
-const TOO_MANY: &str = "more than 200 texts, or 128 MiB of them, are not read: specify a directory with fewer";
+const TOO_MANY: &str = "more than 200 texts, or 128 MiB of them, are not read: specify fewer, or the end of a long log";
 
 impl Opener {
     /// Whether texts may be all that there is, beside the files of this tree.
@@ -31,8 +31,8 @@ impl Opener {
             Ok(_) if text.len() > room || texts.len() >= TEXTS => Some(TOO_MANY.to_owned()),
             Ok(_) => None,
         };
-        if texts.len() < TEXTS && room > 0 {
-            text.truncate(room);
+        // The start of a log is its oldest part, and says nothing about the present.
+        if texts.len() < TEXTS && text.len() <= room {
             texts.push((name.to_owned(), text));
         }
         if let Some(why) = why {

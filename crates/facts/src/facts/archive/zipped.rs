@@ -27,7 +27,10 @@ impl Opener {
         let mut entries = archive.entries(&mut buffer);
         loop {
             let step = match entries.next_entry() {
-                Ok(Some(entry)) => self.counted().and_then(|()| self.entry(&archive, &entry, name, depth, &mut tree)),
+                Ok(Some(entry)) => {
+                    self.counted()?;
+                    self.entry(&archive, &entry, name, depth, &mut tree)
+                }
                 Ok(None) => break,
                 Err(error) => Err(io::Error::other(error)),
             };
