@@ -48,6 +48,9 @@ pub(crate) fn connect<'s>(facts: &Facts<'s>, from: &[Requester<'s>]) -> Result<T
     let awaited = known(awaited, &mut gaps).unwrap_or_default();
     let filesystems = if awaited.is_empty() { filesystems.ok() } else { known(filesystems, &mut gaps) };
     let daemons = daemons(aside, filesystems)?;
+    if let Err(Gap::Unknown(unknown)) = aside.osd_dump() {
+        gaps.extend(from.iter().any(|it| it.role.daemons().contains(&"osd")).then_some(unknown));
+    }
     let running = pods.seen.into_iter().filter_map(|(it, access)| Some((it, access?)));
     let results = facts.each(running, |facts, (requester, access)| {
         let needed = daemons.iter().filter(|it| requester.role.daemons().contains(&it.kind));

@@ -12,9 +12,10 @@ use crate::cluster::rook::daemons::{DAEMONS, is_of_rook};
 use crate::cure::known::{named_by, remedy_of};
 use crate::cure::workloads::component::Component;
 use crate::cure::workloads::{Workload, priority};
-use crate::facts::{Facts, Gap, both, kinds, optional};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known, optional};
 use crate::knowledge::Step;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
+use crate::reads::{has_failed, if_offered};
 use crate::state::State;
 use crate::time;
 use crate::{plural, say};
@@ -48,16 +49,17 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let mut gaps = Vec::new();
     let ((ours, operators), of_network) =
-        both(both(facts.cluster_events(), facts.operator_events()), of_network(facts))?;
+        both(both(facts.cluster_events(), facts.operator_events()), of_network(facts, &mut gaps))?;
     let mut newest: BTreeMap<(&str, &str, &str), &Event> = BTreeMap::new();
     for event in ours.iter().chain(operators).filter(|it| is_of_rook(&it.involved_object.name)).chain(of_network) {
         let about = &event.involved_object;
         let recent = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::RECONCILE_REPEAT);
         if event.reason == "FailedCreate" && recent {
-            let known = newest.entry((&about.kind, &about.namespace, &about.name)).or_insert(event);
-            if known.last_seen() < event.last_seen() {
-                *known = event;
+            let last = newest.entry((&about.kind, &about.namespace, &about.name)).or_insert(event);
+            if last.last_seen() < event.last_seen() {
+                *last = event;
             }
         }
     }
@@ -74,20 +76,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = refused.values().filter_map(|refused| Some((refused, finding(facts, refused)?)));
     let explained = findings.map(|(refused, it)| other_chart::explain(facts, with_priority_class(facts, refused, it)?));
     let findings: Result<Vec<Finding>, Gap> = explained.collect();
-    Ok(Answered::judged(findings?).blind(owners.blind))
+    Ok(Answered::judged(findings?).blind(owners.blind).blind(gaps))
 }
 
 /// The refusals of Multus and Kube-OVN. They are read only if a pod may be missing.
-fn of_network<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Event>, Gap> {
+fn of_network<'s>(facts: &Facts<'s>, gaps: &mut Vec<Unknown>) -> Result<Vec<&'s Event>, Gap> {
     let facts = facts.fresh();
     let is_of_network = |name: &str| Component::of(name).is_some_and(Component::is_of_network);
-    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter().filter(|it| is_of_network(&it.metadata.name));
+    let sets = known(if_offered(facts.daemon_sets()).settled()?, gaps).flatten().unwrap_or_default();
+    let sets = sets.iter().filter(|it| is_of_network(&it.metadata.name));
+    let lacks_pod = |it: &DaemonSet| it.status.current_number_scheduled < it.status.desired_number_scheduled;
     // Kube-OVN's controller is a Deployment, whose pods are not counted here.
-    let may_lack_pod = |it: &&DaemonSet| {
-        it.status.current_number_scheduled < it.status.desired_number_scheduled || it.metadata.name == "kube-ovn-cni"
+    let suspects = Vec::from_iter(sets.filter(|it| lacks_pod(it) || it.metadata.name == "kube-ovn-cni"));
+    let namespaces = Vec::from_iter(suspects.iter().map(|it| &it.metadata.namespace));
+    let events = match (!suspects.is_empty()).then(|| facts.create_events()).transpose() {
+        Err(Gap::Unknown(unknown)) if has_failed(&unknown) || suspects.iter().any(|it| lacks_pod(it)) => {
+            gaps.push(unknown);
+            None
+        }
+        read => optional(read)?.flatten(),
     };
-    let namespaces = Vec::from_iter(sets.filter(may_lack_pod).map(|it| &it.metadata.namespace));
-    let events = if namespaces.is_empty() { None } else { optional(facts.create_events())? };
     let is_wanted =
         |it: &&Event| namespaces.contains(&&it.involved_object.namespace) && is_of_network(&it.involved_object.name);
     Ok(events.into_iter().flatten().filter(is_wanted).collect())
