@@ -1,7 +1,5 @@
 //! What a step still needs, from fresh facts.
 
-use std::collections::BTreeSet;
-
 use serde_json::Value;
 
 use super::Step;
@@ -10,7 +8,6 @@ use super::mounts::has_ended;
 use super::task::{List, Osd, Task, Workload};
 use crate::cluster::names::some_of;
 use crate::cluster::rook::operator::DO_NOT_RECONCILE;
-use crate::facts::OPEN_AT_MOST;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::fix::condition::Held;
 use crate::fix::{Act, Object};
@@ -180,16 +177,11 @@ fn deselect(facts: &Facts<'_>, list: List, [old, new]: [&Value; 2], restore: boo
 
 /// The pods of a node that `kubectl drain --ignore-daemonsets` would evict.
 pub(super) fn evictable<'s>(facts: &Facts<'s>, nodes: &[String]) -> Result<Vec<&'s Pod>, Gap> {
-    let selections = match nodes.len() > OPEN_AT_MOST {
-        true => vec![Select::all()],
-        false => nodes.iter().map(|node| Select::field(format!("spec.nodeName={node}"))).collect(),
-    };
-    let (lists, nodes) =
-        (all(selections.into_iter().map(|it| facts.list::<Pod>(None, it)))?, BTreeSet::from_iter(nodes));
+    let lists = all(nodes.iter().map(|node| facts.list::<Pod>(None, Select::field(format!("spec.nodeName={node}")))))?;
     let stays = |pod: &Pod| {
         has_ended(pod) || pod.metadata.controller().is_some_and(|it| ["DaemonSet", "Node"].contains(&&*it.kind))
     };
-    Ok(lists.into_iter().flatten().filter(|it| nodes.contains(&it.spec.node_name) && !stays(it)).collect())
+    Ok(lists.into_iter().flatten().filter(|it| !stays(it)).collect())
 }
 
 pub(super) fn unmanaged(pods: &[&Pod]) -> Option<Text> {
