@@ -165,6 +165,7 @@ fn was_reported(Placed { id, check, finding, .. }: &Placed, source: &Faulty, who
 const FALLBACKS: &[(&str, &str, &str)] = &[
     // A paste has no CephCluster to show that the cluster is new.
     ("no-device-mapper", "CEPH006", "API discovery"),
+    ("no-node-selected", "CEPH006", "API discovery"),
     ("CEPH006-being-made-near-miss", "CEPH006", "API discovery"),
     ("CEPH006-being-made-near-miss", "CEPH006", "cephclusters"),
     ("combined-two-minutes-old-near-miss", "CEPH012", "cephclusters"),
