@@ -16,7 +16,6 @@ use crate::check::Text;
 use crate::checks::csi::list_processes;
 use crate::cure::commands::ceph_command;
 use crate::facts::{Cluster, Facts, Gap};
-use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::quoted;
@@ -385,7 +384,7 @@ impl Condition {
             Self::TakesPods { node } => say!("{} is ready and schedulable", node),
             Self::PodsWell { ns, label, at_least: 1, .. } => say!("a pod of {} in {} is Ready", label, ns),
             Self::PodsWell { ns, label, at_least, .. } => say!("{} pods of {} in {} are Ready", at_least, label, ns),
-            Self::ConsumersWork { consumers } => say!("{}", listed(consumers.iter().map(Consumer::text))),
+            Self::ConsumersWork { consumers } => consumers::text(consumers),
             Self::MonRejoined { mon } => say!("mon.{} is back in quorum", mon),
             Self::OvnLasts { node, .. } => {
                 say!("ovs-ovn and kube-ovn-cni on {} have been Ready for {} s", node, kube::OVN_LASTS.as_secs())

@@ -1,6 +1,7 @@
 //! The state that a fix is meant to bring about, such as a Bound PVC or a new OSD. It is verified only when that is seen.
 
-use std::collections::BTreeSet;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -9,10 +10,12 @@ use super::condition::Held;
 use crate::check::{Area, Finding, Text};
 use crate::checks::opr::do_not_reconcile_left::{self, image_of};
 use crate::checks::osd::osds_not_deployed;
-use crate::cluster::csi::pending_pvcs::unprovisioned;
+use crate::cluster::csi::pending_pvcs::{is_waiting, pvcs_among, unprovisioned};
 use crate::cluster::kube::namespaces::system_namespaces;
+use crate::cluster::sample::{ListedPods, name_of};
 use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, both, kinds, optional};
+use crate::lang::listed;
 use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
@@ -66,7 +69,7 @@ pub enum Consumer {
 }
 
 impl Consumer {
-    pub(super) fn text(&self) -> Text {
+    fn text(&self) -> Text {
         match self {
             Self::Pvc { ns, name } => say!("PVC {}/{} is Bound", ns, name),
             Self::Pod { ns, name, .. } => say!("pod {}/{} or its successor is Ready", ns, name),
@@ -84,7 +87,7 @@ impl Consumer {
     }
 
     /// Its name and status if it does not work. One that its user has deleted waits for nothing.
-    pub(crate) fn failure(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+    fn failure(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
         let failure = |kind, ns: &str, name: &str| {
             let own = status(facts, &Subject::object(kind, ns, name))?;
             Ok((own.phase != Phase::Current).then(|| say!("{}/{}: {}", ns, name, own.state)))
@@ -137,16 +140,57 @@ fn osds_on(facts: &Facts<'_>, node: &str) -> Result<Vec<String>, Gap> {
     Ok(here.filter_map(|row| row.daemon_id("rook-ceph-osd-")).map(str::to_owned).collect())
 }
 
-pub(super) fn work(facts: &Facts<'_>, consumers: &[Consumer]) -> Result<Held, Gap> {
-    let mut read = facts.each(consumers, |facts, consumer| consumer.failure(facts))?;
-    match (read.seen.into_iter().find_map(|(_, failure)| failure), read.blind.pop()) {
-        (Some(failure), _) => Ok(Held::No(failure)),
-        (None, Some(unknown)) => Err(Gap::Unknown(unknown)),
-        (None, None) => Ok(Held::Yes),
-    }
+/// The state of each that does not work. Of many, the first are opened, and the others are judged by lists.
+pub(super) fn failures<'c>(
+    facts: &Facts<'_>,
+    consumers: impl IntoIterator<Item = &'c Consumer>,
+) -> Vec<Result<Option<Text>, Gap>> {
+    let phases = LazyCell::new(|| {
+        let pvcs = facts.list::<Claim>(None, Select::all())?.iter();
+        Ok::<_, Gap>(BTreeMap::from_iter(pvcs.map(|it| (name_of(&it.metadata), it.status.phase.as_str()))))
+    });
+    let mut workloads = BTreeSet::new();
+    let failure = |(at, consumer): (usize, &'c Consumer)| match consumer {
+        Consumer::Pvc { ns, name } if at >= OPEN_AT_MOST => {
+            let phase = phases.as_ref().map_err(Clone::clone)?.get(&(ns.as_str(), name.as_str())).copied();
+            Ok(phase.filter(|it| *it != "Bound").map(|phase| say!("{}/{}: {}", ns, name, phase)))
+        }
+        Consumer::Pod { ns, name, selector } if at >= OPEN_AT_MOST => {
+            let own = facts.pods_where(ns, "")?.iter().find(|it| it.name == *name && !it.is_replaced());
+            let rows = match own {
+                Some(own) => std::slice::from_ref(own),
+                None if !selector.is_empty() && workloads.insert((ns, selector)) => facts.pods_where(ns, selector)?,
+                None => &[],
+            };
+            let failing = rows.iter().find(|it| !it.is_replaced() && !it.is_well());
+            Ok(failing.map(|it| say!("{}/{}: {}", ns, it.name, it.status)))
+        }
+        _ => consumer.failure(facts),
+    };
+    consumers.into_iter().enumerate().map(failure).collect()
 }
 
-/// The consumers that these findings name, and the PVCs that wait for their StorageClasses; a sample if there are many.
+pub(super) fn work(facts: &Facts<'_>, consumers: &[Consumer]) -> Result<Held, Gap> {
+    let mut unknown = None;
+    let read = all(failures(facts, consumers).into_iter().map(|it| match it {
+        Err(gap @ Gap::Unknown(_)) => {
+            unknown = Some(gap);
+            Ok(None)
+        }
+        Err(Gap::NotOffered(_)) => Ok(None),
+        read => read,
+    }))?;
+    read.into_iter().flatten().next().map_or_else(|| unknown.map_or(Ok(Held::Yes), Err), |it| Ok(Held::No(it)))
+}
+
+/// The first few, and how many more there are.
+pub(super) fn text(consumers: &[Consumer]) -> Text {
+    const SHOWN: usize = 4;
+    let more = (consumers.len() > SHOWN).then(|| say!("{} more", consumers.len() - SHOWN));
+    say!("{}", listed(consumers.iter().take(SHOWN).map(Consumer::text).chain(more)))
+}
+
+/// The consumers that these findings name, and the PVCs that wait for their StorageClasses.
 pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer>, Gap> {
     let system = system_namespaces(facts)?;
     let objects =
@@ -182,18 +226,19 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
     if let Some(node) = selection.and_then(|it| it.finding.objects.first()).filter(|it| it.kind == kinds::NODE.kind) {
         all.insert(Consumer::NewOsd { node: node.name.clone(), known: osds_on(facts, &node.name)? });
     }
-    let pods = objects.filter(|it| it.kind == kinds::POD.kind).take(OPEN_AT_MOST);
-    let pods = facts.each(pods, |facts, it| optional(facts.object::<Pod>(&it.namespace, &it.name)))?;
-    all.extend(
-        pods.seen.into_iter().filter(|(_, pod)| pod.flatten().is_none_or(|it| it.status.phase != "Failed")).map(
-            |(object, pod)| {
-                let selector =
-                    pod.flatten().filter(|it| it.metadata.controller().is_some()).map(selector).unwrap_or_default();
-                Consumer::Pod { ns: object.namespace.clone(), name: object.name.clone(), selector }
-            },
-        ),
-    );
-    Ok(all.into_iter().take(OPEN_AT_MOST).collect())
+    let pods = Vec::from_iter(objects.filter(|it| it.kind == kinds::POD.kind));
+    let listed = ListedPods::of(facts, pods.iter().map(|it| (it.namespace.as_str(), it.name.as_str())))?;
+    let read = pods.iter().enumerate().map(|(at, it)| match listed.get((&it.namespace, &it.name)) {
+        None if at < OPEN_AT_MOST => optional(facts.object::<Pod>(&it.namespace, &it.name)).map(Option::flatten),
+        pod => Ok(pod),
+    });
+    for (object, pod) in pods.iter().zip(crate::watch::stage::all(read)?) {
+        if pod.is_none_or(|it| it.status.phase != "Failed") {
+            let selector = pod.filter(|it| it.metadata.controller().is_some()).map(selector).unwrap_or_default();
+            all.insert(Consumer::Pod { ns: object.namespace.clone(), name: object.name.clone(), selector });
+        }
+    }
+    Ok(all.into_iter().collect())
 }
 
 /// The PVCs and OBCs that wait for one of these StorageClasses, whichever provisioner it names, and even if it is missing.
@@ -208,14 +253,16 @@ fn waiting_for(facts: &Facts<'_>, classes: &BTreeSet<&str>) -> Result<Vec<Consum
     let (rows, obcs) = both(optional(facts.claims()), obcs)?;
     let pending =
         rows.into_iter().flatten().filter(|it| it.status == "Pending" && classes.contains(&*it.storage_class));
-    let names = BTreeSet::from_iter(pending.map(|it| it.name.as_str()));
-    let named = |name| facts.list::<Claim>(None, Select::field(format!("metadata.name={name}")));
-    let pvcs = all(names.into_iter().take(OPEN_AT_MOST).map(named))?;
-    let pvcs = pvcs.into_iter().flatten().filter(|it| classes.contains(&*it.spec.storage_class_name));
-    // One that waits for its first pod is current.
-    let pvcs = all(pvcs.map(|it| Ok((&it.metadata, status(facts, &Subject::of::<Claim>(&it.metadata))?.phase))))?;
-    let pvcs = pvcs.into_iter().filter(|(it, phase)| *phase != Phase::Current && it.deletion_timestamp.is_none());
-    let pvcs = pvcs.map(|(it, _)| Consumer::Pvc { ns: it.namespace.clone(), name: it.name.clone() });
+    let (pvcs, mut gaps) = pvcs_among(facts, pending.map(|it| it.name.as_str()).collect())?;
+    gaps.pop().map_or(Ok(()), |it| Err(Gap::Unknown(it)))?;
+    let pvcs =
+        pvcs.into_iter().filter(|it| it.status.phase == "Pending" && classes.contains(&*it.spec.storage_class_name));
+    let all_classes = optional(facts.storage_classes())?.unwrap_or_default();
+    let pvcs = pvcs.filter(|pvc| match all_classes.iter().find(|it| it.metadata.name == pvc.spec.storage_class_name) {
+        Some(class) => is_waiting(pvc, class),
+        None => pvc.metadata.deletion_timestamp.is_none(),
+    });
+    let pvcs = pvcs.map(|it| Consumer::Pvc { ns: it.metadata.namespace.clone(), name: it.metadata.name.clone() });
     let obcs = obcs.into_iter().flatten().filter(|it| classes.contains(&*it.spec.storage_class_name));
     let obcs = obcs.filter(|it| it.status.phase != "Bound").map(|it| Consumer::Object {
         of_kind: kinds::BUCKET_CLAIM.kind.to_owned(),

@@ -9,7 +9,7 @@ use super::{Answer, Reason};
 use crate::checks::node::{daemon_unschedulable, memory_limit_too_small};
 use crate::cure::workloads::written::{self, Fault};
 use crate::diagnosis::ask;
-use crate::facts::{Cluster, Facts, Source, optional};
+use crate::facts::{Cluster, Facts, Source};
 use crate::lang::listed;
 use crate::say;
 
@@ -25,18 +25,15 @@ pub(super) async fn check(
         let mut faults = Vec::from_iter(all.iter().flat_map(|it| it.faults()));
         if let Some((source, cluster)) = live.filter(|_| !all.is_empty()) {
             let on_nodes = |facts: &Facts<'_>| {
-                let now = optional(facts.whole(kind, manifest.namespace(), manifest.name()))?.flatten();
+                let now = facts.whole(kind, manifest.namespace(), manifest.name());
                 written::new_on_nodes(facts, now, &manifest.object)
             };
             match ask(source, cluster, timeout, on_nodes).await {
                 Ok(Some(found)) => faults.extend(found),
-                _ if all.iter().any(|it| it.depends_on_nodes()) => {
-                    answer.blind.push(say!(
-                        "the nodes could not be read, so the placement of {} is not checked",
-                        manifest.name()
-                    ));
-                }
-                _ => {}
+                _ => answer.blind.push(say!(
+                    "the nodes or the live object could not be read, so the placement of {} is not checked",
+                    manifest.name()
+                )),
             }
         }
         // Several components share the settings for all.

@@ -51,7 +51,7 @@ pub(super) fn ask_for(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
             }
             if let Some((place, kind)) = list(&unknown.fact, diagnosis.cluster.as_ref()) {
                 lists.entry(place).or_default().entry(kind).or_default().checks.insert(code);
-            } else if let Some((command, pod)) = command(&unknown.fact) {
+            } else if let Some((command, pod)) = command(&unknown.fact, diagnosis.cluster.as_ref()) {
                 let asked = others.entry(command).or_default();
                 let is_bad = |pod: &str| pieces.unwell.iter().any(|row| row.split(' ').next() == Some(pod));
                 asked.suspicions = usize::from(pod.is_some_and(is_bad));
@@ -131,7 +131,7 @@ fn list(fact: &Fact, cluster: Option<&Cluster>) -> Option<(String, Kind)> {
 }
 
 /// The command of a single answer, and the pod that it is about.
-fn command(fact: &Fact) -> Option<(String, Option<&str>)> {
+fn command<'f>(fact: &'f Fact, cluster: Option<&Cluster>) -> Option<(String, Option<&'f str>)> {
     Some(match fact {
         Fact::Object { kind, ns, name } if *kind == kinds::POD => {
             (format!("kubectl -n {ns} describe pod {name}"), Some(name.as_str()))
@@ -140,6 +140,7 @@ fn command(fact: &Fact) -> Option<(String, Option<&str>)> {
             let previous = if *previous { " --previous" } else { "" };
             (format!("kubectl -n {ns} logs {pod} -c {container}{previous}"), Some(pod.as_str()))
         }
+        Fact::Ceph { command, .. } if cluster.is_some_and(|it| it.without_rook) => (format!("ceph {command}"), None),
         Fact::Ceph { ns, command } => (format!("kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph {command}"), None),
         _ => return None,
     })

@@ -1,9 +1,13 @@
 //! More failing objects than a check opens one by one: each keeps its own cause, and the counts are true.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
-use rookdoctor::diagnosis::Diagnosis;
+use rookdoctor::diagnosis::{Diagnosis, ask};
 use rookdoctor::facts::archive::Tree;
+use rookdoctor::fix::Condition;
+use rookdoctor::fix::condition::Held;
+use rookdoctor::fix::consumers::Consumer;
 use serde_json::{Value, json};
 
 use crate::fixes::{Fixture, Ran};
@@ -185,4 +189,30 @@ fn pasted_pods_with_one_status_share_a_finding() {
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let findings = report["findings"].as_array().unwrap().iter().filter(|it| it["code"] == "NODE017");
     assert_eq!(BTreeSet::from_iter(findings.map(|it| it["objects"].as_array().unwrap().len())), [1, MANY].into());
+}
+
+#[test]
+fn a_fix_waits_for_the_last_of_many_consumers() {
+    let names = Vec::from_iter((1..=MANY).map(|at| format!("app-{at:02}")));
+    let cluster = run(&bundle(base(HEALTHY))).cluster.unwrap();
+    let held = |has_pods: bool, failing: &str| {
+        let mut tree = base(HEALTHY);
+        for name in &names {
+            pvc(&mut tree, name, "", if name == failing { "Pending" } else { "Bound" });
+        }
+        // The other pods are gone, and have no successor.
+        pod(&mut tree, failing, json!([]), ("Pending", "ContainerCreating"));
+        let consumer = |name: &String| match (has_pods, "apps".to_owned(), name.clone()) {
+            (true, ns, name) => Consumer::Pod { ns, name, selector: String::new() },
+            (false, ns, name) => Consumer::Pvc { ns, name },
+        };
+        let condition = Condition::ConsumersWork { consumers: names.iter().map(consumer).collect() };
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        runtime.block_on(ask(&bundle(tree), &cluster, Duration::from_secs(60), |facts| condition.judge(facts))).unwrap()
+    };
+    for has_pods in [false, true] {
+        let last = held(has_pods, &names[MANY - 1]);
+        assert!(matches!(&last, Held::No(why) if why.english().contains(&names[MANY - 1])), "{last:?}");
+        assert_eq!(held(has_pods, "other"), Held::Yes);
+    }
 }

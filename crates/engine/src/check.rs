@@ -127,6 +127,11 @@ pub enum Area {
 }
 
 impl Area {
+    /// Whether its checks are about Ceph itself, wherever that runs.
+    pub fn is_of_ceph(self) -> bool {
+        matches!(self, Self::Mon | Self::Osd | Self::Ceph)
+    }
+
     pub const ALL: &'static [Self] = &[
         Self::Access,
         Self::Node,

@@ -361,8 +361,8 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
         explain::doubts(findings, outcomes);
     }
     let owners = owners::Owners::new(facts, rook.and_then(parse_version));
-    for Placed { finding, not_ruled_out, .. } in findings.iter_mut() {
-        if facts.is_without_kubernetes() {
+    for Placed { check, finding, not_ruled_out, .. } in findings.iter_mut() {
+        if facts.is_without_kubernetes() || (facts.is_without_rook() && check.area.is_of_ceph()) {
             without_kubernetes::adapt(finding);
             not_ruled_out.clear();
         } else if finding.severity > Severity::Info {

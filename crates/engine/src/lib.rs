@@ -75,5 +75,5 @@ pub mod verified;
 pub mod vitals;
 
 pub use changes::{ChangedField, changed_fields, recent_changes, safe_previous_template};
-use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
+use rookdoctor_facts::{clean, facts, json_text, log_lines, objects, products, redact};
 use rookdoctor_knowledge::{action, hazard, knowledge, lang, operation, plural, say, shell, state};

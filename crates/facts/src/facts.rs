@@ -315,9 +315,12 @@ impl<'s> Facts<'s> {
 
     /// Every single object of a kind that was read, for any caller.
     pub fn at_hand<T: View>(&self) -> Vec<&'s T> {
-        let known = self.store.all::<Vec<T>>();
-        let known = known.filter(|(fact, _)| matches!(fact, Fact::Object { kind, .. } if *kind == T::KIND));
-        known.filter_map(|(_, objects)| objects.first()).collect()
+        self.store.objects(T::KIND).filter_map(|it| it.downcast_ref::<Vec<T>>()?.first()).collect()
+    }
+
+    /// A pure function of a text, computed once in a run. The type of its result identifies the function.
+    pub fn derived<T: Copy + Send + Sync + 'static>(&self, text: &str, derive: impl FnOnce() -> T) -> T {
+        self.store.derived(text, derive)
     }
 
     /// Every Event that was read, for any caller.
@@ -371,7 +374,7 @@ impl<'s> Facts<'s> {
     }
 
     fn get<T: 'static>(&self, fact: Fact) -> Result<&'s T, Gap> {
-        if matches!(fact, Fact::Ceph { .. } | Fact::OkToStop { .. }) && self.is_without_rook() {
+        if matches!(fact, Fact::Ceph { .. } | Fact::OkToStop { .. }) && !self.has_ceph() {
             return Err(no_cluster());
         }
         match self.store.get(&fact) {

@@ -6,6 +6,7 @@
 //!
 //! - `clean`: sanitizes the cluster's text before it reaches a terminal or a file.
 //! - `decode`, `yaml`, `json_text`: text as people and tools write it.
+//! - [`log_lines`]: which lines are errors, and which are repeats of each other.
 //! - [`redact`]: removes secrets from everything written to a bundle.
 //! - [`objects`]: views of what is read, only the fields that checks use.
 //! - `products`: what other programs are called and say, by component and version.
@@ -22,9 +23,11 @@ pub mod decode;
 pub mod examples;
 pub mod facts;
 pub mod json_text;
+pub mod log_lines;
 pub mod objects;
 pub mod products;
 pub mod redact;
+mod signs;
 pub mod withhold;
 pub mod yaml;
 

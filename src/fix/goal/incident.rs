@@ -70,12 +70,15 @@ impl Part {
         consumers: impl Iterator<Item = &'c Consumer>,
     ) -> Result<Vec<String>, Gap> {
         let targets = self.targets.iter().map(|it| it.unmet(facts));
-        joined(targets.chain(consumers.map(|it| it.failure(facts))).map(|read| match read {
+        let mut left = joined(targets.chain(consumers::failures(facts, consumers)).map(|read| match read {
             Ok(state) => Ok(Vec::from_iter(state.map(|it| it.english()))),
             Err(Gap::Unknown(Unknown { fact, why })) => Ok(vec![cannot_look(fact, why)]),
             Err(Gap::NotOffered(_) | Gap::NotInstalled(_)) => Ok(Vec::new()),
             Err(wanted) => Err(wanted),
-        }))
+        }))?;
+        let more = left.drain(left.len().min(OPEN_AT_MOST)..).count();
+        left.extend((more > 0).then(|| format!("{more} more")));
+        Ok(left)
     }
 
     /// A finding of the fault's check with an id that is new may be the same fault.

@@ -111,4 +111,5 @@ csi-user-with-its-caps: {codes: []}
 event-followed-by-its-symptom: {codes: [NODE019], says: [Module rbd not found], never: [cause not established]}
 csi-user-with-wrapped-caps: {codes: []}
 plain-ceph-csi-port: {codes: [NODE019], says: [port of this CSI container, where ceph-csi was installed from], never: [-n rook-ceph, rook-ceph-operator, patch drivers, get cephclusters]}
+plain-ceph-csi-port-and-osd-down: {codes: [CEPH001, NODE019], says: [where ceph-csi was installed from, osd.2], never: [-n rook-ceph, rook-ceph-operator, rook-ceph-tools, patch drivers, get cephclusters]}
 plain-ceph-csi-node-down: {codes: [NODE001], says: [node w1 is not Ready]}

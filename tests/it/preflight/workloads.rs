@@ -67,3 +67,18 @@ fn the_workloads_that_no_operator_writes_are_judged_too() {
     assert!(objections("Deployment", "rook-ceph-operator", "", "1Gi").is_empty());
     assert!(objections("DaemonSet", "ovs-ovn-dpdk", "role: none", "1Gi").is_empty());
 }
+
+#[test]
+fn a_request_is_unknown_without_the_nodes_or_the_live_object() {
+    let store = "apiVersion: ceph.rook.io/v1\nkind: CephObjectStore\nmetadata: {name: s3, namespace: rook-ceph}\n\
+         spec:\n  gateway: {port: 80, instances: 1, resources: {requests: {cpu: 900}}}\n";
+    for damaged in [
+        "cluster-scoped-resources/core/nodes/birch-w1.yaml",
+        "namespaces/rook-ceph/ceph.rook.io/cephobjectstores/s3.yaml",
+    ] {
+        let mut tree = base("healthy-classic-podnet");
+        tree.write(damaged, b"{".to_vec());
+        let answer = ask(&[store], Some(tree));
+        assert_eq!((answer.may(), against(&answer)), (May::Unknown, Vec::new()), "{damaged}: {answer:?}");
+    }
+}

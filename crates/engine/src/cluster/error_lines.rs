@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
-use super::log_levels::{is_fault, is_routine};
 use crate::check::Evidence;
 use crate::knowledge;
+use crate::log_lines::{is_error, is_fault, shape};
 
 /// Errors this long before the last one belong to the same failure.
 const FAILURE: SignedDuration = SignedDuration::from_mins(2);
@@ -48,34 +48,6 @@ fn behind_trace<'e>(log: &[&'e Evidence], error: &'e Evidence) -> &'e Evidence {
         is_trace(error) && is_name && (name.ends_with("Error") || name.ends_with("Exception"))
     };
     log.iter().copied().skip_while(|it| !std::ptr::eq(*it, error)).find(names_error).unwrap_or(error)
-}
-
-/// Stack traces and usage texts are indented, and a shell's trace begins with a plus.
-pub(crate) fn is_error(line: &str) -> bool {
-    const WORDS: [&str; 14] = [
-        "error",
-        "errno",
-        "err_no",
-        "fail",
-        "denied",
-        "refused",
-        "invalid",
-        "unknown",
-        "cannot",
-        "unable",
-        "not found",
-        "no such",
-        "timed out",
-        "not defined",
-    ];
-    let lower = line.to_ascii_lowercase();
-    is_fault(line)
-        || (!line.starts_with([' ', '\t', '+']) && !is_routine(line) && WORDS.iter().any(|it| lower.contains(it)))
-}
-
-/// Without times, IDs and addresses. It is equal for the repeats of a message.
-pub(crate) fn shape(line: &str) -> String {
-    line.split_whitespace().filter(|word| !word.contains(|c: char| c.is_ascii_digit())).collect()
 }
 
 /// The last letters of its shape. They are equal for one error in a log, an Event and a status, each of which wraps it differently.

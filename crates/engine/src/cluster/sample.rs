@@ -29,13 +29,13 @@ pub(crate) fn left_out(kind: Kind, (ns, name): (&str, &str)) -> Unknown {
     Unknown { fact: Fact::Object { kind, ns: ns.to_owned(), name: name.to_owned() }, why: Why::OverBudget }
 }
 
-pub(crate) fn name_of(object: &Meta) -> (&str, &str) {
+pub fn name_of(object: &Meta) -> (&str, &str) {
     (&object.namespace, &object.name)
 }
 
 /// The pods that Events name. It is empty if they are few, or cannot be listed.
 #[derive(Default)]
-pub(crate) struct ListedPods<'s> {
+pub struct ListedPods<'s> {
     pods: BTreeMap<(&'s str, &'s str), &'s Pod>,
     /// A pod that is not listed is gone.
     is_complete: bool,
@@ -55,8 +55,9 @@ impl<'s> ListedPods<'s> {
         Ok(Self { pods: pods.map(|it| (name_of(&it.metadata), it)).collect(), is_complete })
     }
 
-    pub fn get(&self, name: (&'s str, &'s str)) -> Option<&'s Pod> {
-        self.pods.get(&name).copied()
+    pub fn get(&self, name: (&str, &str)) -> Option<&'s Pod> {
+        let pods: &BTreeMap<(&str, &str), &'s Pod> = &self.pods;
+        pods.get(&name).copied()
     }
 
     /// False if the pod is known to be gone, or not to pass the test.

@@ -15,8 +15,11 @@ use crate::say;
 /// installation. If only the CSI drivers are present, theirs apply too.
 pub(super) fn applies(check: &Check, facts: &Facts<'_>) -> bool {
     let of_drivers = matches!(check.area, Area::Node | Area::Net | Area::Ovn | Area::Csi);
+    let of_ceph = check.area.is_of_ceph() && facts.has_ceph();
     let is_below = matches!(check.area, Area::Node | Area::Net | Area::Ovn) && has_no_rook(facts);
-    check.area == Area::Access || is_below || facts.cluster().is_ok_and(|cluster| !cluster.without_rook || of_drivers)
+    check.area == Area::Access
+        || is_below
+        || facts.cluster().is_ok_and(|cluster| !cluster.without_rook || of_drivers || of_ceph)
 }
 
 /// Whether there is known to be no CephCluster in any namespace, and not just none in the one that was named.

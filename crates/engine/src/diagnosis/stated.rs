@@ -94,7 +94,7 @@ fn down_osds(facts: &Facts<'_>, findings: &mut Vec<Found>) {
         let remedy = Remedy::open(say!("check its pod and its last log; it comes up again once the cause is fixed"))
             .step(Command::reads(format!("kubectl -n {} logs deploy/{deployment} --all-containers", cluster.ns)));
         let row = Evidence::ceph("osd tree", format!("{} down, reweight {}", osd.name, osd.reweight));
-        let finding = match facts.is_without_kubernetes() {
+        let finding = match facts.is_without_kubernetes() || facts.is_without_rook() {
             true => Finding::warning(ObjectRef::cluster(cluster), summary, remedy).detail(&osd.name),
             false => Finding::warning(ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &deployment), summary, remedy),
         };

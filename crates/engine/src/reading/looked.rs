@@ -5,11 +5,11 @@ use serde_json::Value;
 use super::decided;
 use super::observations::{PODS, of_pod};
 use crate::check::{Culprit, Evidence, Finding, Flaw, NamedField, ObjectRef};
-use crate::cluster::log_levels::is_fault;
 use crate::cluster::names::is_name;
 use crate::cure::known::quoted_field;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::knowledge::{Condition, Look, Message, Subject, Words, filled};
+use crate::log_lines::is_fault;
 
 /// Results of the lookups. One that cannot run yields nothing.
 pub(super) fn at(

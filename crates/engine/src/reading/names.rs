@@ -126,7 +126,7 @@ fn choose(names: Vec<String>, said: &str) -> Option<String> {
 }
 
 fn pod<'s>(facts: &Facts<'s>, object: &ObjectRef) -> Option<&'s Pod> {
-    facts.at_hand::<Pod>().into_iter().find(|pod| ObjectRef::of::<Pod>(&pod.metadata) == *object)
+    facts.fresh().object(&object.namespace, &object.name).ok()?
 }
 
 /// The broken pod; for a workload, the pod that this message comes from, not its operator, which also mentions it.

@@ -8,10 +8,10 @@ use jiff::{SignedDuration, Timestamp};
 use super::candidate::Hop;
 use super::observations::{Observation, PODS, gather, labels, lately, logged, of_controller};
 use crate::check::{Finding, Place};
-use crate::cluster::log_levels::is_fault;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select};
+use crate::log_lines::is_fault;
 use crate::objects::kube::Deployment;
 use crate::state::State;
 

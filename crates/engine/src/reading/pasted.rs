@@ -1,11 +1,11 @@
 //! Interprets pasted messages when too little was pasted for a check.
 
 use crate::check::Source;
-use crate::cluster::log_levels::is_fault;
 use crate::facts::Cluster;
 use crate::facts::pieces::Said;
 use crate::knowledge::{self, Versions, Words};
 use crate::lang::Text;
+use crate::log_lines::is_fault;
 
 /// Words that are known to mean a fault.
 pub struct Clue {

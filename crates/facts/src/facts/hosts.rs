@@ -16,6 +16,7 @@ pub(super) struct Hosts {
     pub is_without_kubernetes: bool,
     /// It shows the programs of the network, and nothing of Rook or Ceph.
     pub is_only_of_network: bool,
+    pub is_ceph_pasted: bool,
     pub corosync: Corosync,
     pub mons: Vec<MonStatus>,
     pub dead_links: Vec<DeadLink>,
@@ -163,6 +164,11 @@ impl<'s> Facts<'s> {
     /// Whether the input is of a Ceph cluster on plain hosts.
     pub fn is_without_kubernetes(&self) -> bool {
         self.store.hosts.is_without_kubernetes
+    }
+
+    /// Whether Ceph can be judged. Without Rook no pod can ask it, so that takes a paste of its answers.
+    pub fn has_ceph(&self) -> bool {
+        !self.is_without_rook() || self.store.hosts.is_ceph_pasted
     }
 
     pub fn is_only_of_network(&self) -> bool {

@@ -24,7 +24,6 @@ mod objects;
 mod printed_rows;
 mod report;
 mod said;
-mod signs;
 mod skim;
 mod table;
 mod wrapped;
@@ -38,11 +37,11 @@ pub use super::notes::{NotReady, Pieces, Said};
 use super::parallel;
 use super::tree::Tree;
 use crate::decode::decoded;
+use crate::signs::Signs;
 use cut::{Left, Piece, Recognized};
 pub use events::age;
 pub use loose::has_error_word;
 pub(super) use printed_rows::{Chosen, chosen};
-use signs::Signs;
 
 /// Supported input, for messages.
 pub const KNOWN: &str = "`kubectl get` (text, -o yaml, -o json), `kubectl describe`, `kubectl logs`, `ceph status`, \
@@ -212,12 +211,10 @@ pub(super) fn arrange(
     }));
     let lsblk_hosts = texts.iter().flatten().flat_map(|it| lsblk_hosts(it)).map(str::to_owned).collect();
     drop(texts);
-    let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes);
-    // Ceph's answers are judged only for a cluster.
-    let has_answers = pieces.iter().any(|(_, it)| matches!(it.found, Recognized::Answer(_) | Recognized::Report(_)));
-    if names_ceph_csi && !names_rook && !has_answers && !hosts.is_without_kubernetes {
-        notes.cluster = Some(gather::drivers(&pieces));
-    }
+    let drivers = (names_ceph_csi && !names_rook && !hosts.is_without_kubernetes).then(|| gather::drivers(&pieces));
+    hosts.is_ceph_pasted =
+        pieces.iter().any(|(_, it)| matches!(it.found, Recognized::Answer(_) | Recognized::Report(_)));
+    let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes, drivers);
     notes.pieces.left.append(&mut told.left);
     notes.pieces.read = told.read;
     notes.pieces.lsblk_hosts = lsblk_hosts;

@@ -274,5 +274,5 @@ fn operator_list(facts: &Facts<'_>, kind: Kind, select: Select) -> Option<Fact> 
 }
 
 fn command(facts: &Facts<'_>, command: CephCommand) -> Option<Fact> {
-    ns(facts).filter(|_| !facts.is_without_rook()).map(|ns| Fact::Ceph { ns: ns.to_owned(), command })
+    ns(facts).filter(|_| facts.has_ceph()).map(|ns| Fact::Ceph { ns: ns.to_owned(), command })
 }

@@ -1,10 +1,12 @@
 //! The answers of one run.
 
-use std::collections::BTreeMap;
+use std::any::{Any, TypeId};
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{Mutex, PoisonError};
 
 use super::bundle::Bundle;
 use super::kinds::Parsed;
-use super::{Fact, Reading, Why, masked, parallel, read};
+use super::{Fact, Kind, Reading, Why, masked, parallel, read};
 
 /// Every answer of this run, parsed once when it arrived.
 #[derive(Default)]
@@ -12,6 +14,8 @@ pub struct Store {
     pub(super) known: BTreeMap<Fact, Result<Parsed, Why>>,
     pub(super) flaws: BTreeMap<Fact, Vec<Why>>,
     pub(super) hosts: std::sync::Arc<super::hosts::Hosts>,
+    /// What was derived from a text, by its type.
+    derived: Mutex<HashMap<(TypeId, String), Parsed>>,
 }
 
 /// An answer that is parsed, and what is wrong with it.
@@ -71,6 +75,24 @@ impl Store {
                 .ok_or_else(|| Why::Malformed("asked for as another type".into())),
             Err(why) => Err(why.clone()),
         })
+    }
+
+    pub(super) fn derived<T: Any + Copy + Send + Sync>(&self, text: &str, derive: impl FnOnce() -> T) -> T {
+        let (key, all) =
+            ((TypeId::of::<T>(), text.to_owned()), || self.derived.lock().unwrap_or_else(PoisonError::into_inner));
+        let known = all().get(&key).and_then(|it| it.downcast_ref().copied());
+        known.unwrap_or_else(|| {
+            let value = derive();
+            all().insert(key, Box::new(value));
+            value
+        })
+    }
+
+    /// The answers for single objects of a kind.
+    pub(super) fn objects(&self, kind: Kind) -> impl Iterator<Item = &Parsed> {
+        let all = self.known.range(Fact::Object { kind, ns: String::new(), name: String::new() }..);
+        let all = all.take_while(move |(fact, _)| matches!(fact, Fact::Object { kind: it, .. } if *it == kind));
+        all.filter_map(|(_, answer)| answer.as_ref().ok())
     }
 
     /// Every answer of this type, with its fact.

@@ -101,7 +101,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     let listed = ListedPods::of(facts, by_pod.keys().copied())?;
     let by_pod = by_pod.into_iter().filter(|(name, _)| listed.may_be(*name, waits));
     let by_pod = in_turns(by_pod.map(|it| (listed.get(it.0).map(|pod| &pod.spec.node_name), it)));
-    let (opened, others) = sample::split(by_pod, |(_, events)| error_of(events));
+    let (opened, others) = sample::split(by_pod, |(_, events)| error_of(facts, events));
     let pods = facts.each(opened, |facts, ((ns, name), events)| {
         let Some(pod) = facts.object::<Pod>(ns, name)?.filter(|pod| waits(pod)) else { return Ok(None) };
         let waited_for = events.iter().flat_map(|event| unmounted(pod, &event.message, volumes));
@@ -119,10 +119,11 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
     let mut failed = Vec::from_iter(pods.seen.into_iter().filter_map(|((_, events), found)| Some((events, found?))));
     // An opened pod stands for those that wait with the same error.
-    let confirmed = BTreeSet::from_iter(failed.iter().filter(|_| !others.is_empty()).map(|(it, _)| error_of(it)));
+    let confirmed =
+        BTreeSet::from_iter(failed.iter().filter(|_| !others.is_empty()).map(|(it, _)| error_of(facts, it)));
     let mut left_out = None;
     for (name, events) in others {
-        let Some(pod) = listed.get(name).filter(|_| confirmed.contains(&error_of(&events))) else {
+        let Some(pod) = listed.get(name).filter(|_| confirmed.contains(&error_of(facts, &events))) else {
             left_out.get_or_insert_with(|| sample::left_out(kinds::POD, name));
             continue;
         };
@@ -145,7 +146,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
             continue;
         }
 
-        let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
+        let cause = cause_of(facts, &events).unwrap_or(Cause::Other);
         groups.entry((&pod.spec.node_name, cause)).or_default().push(Failing { pod, events, volumes });
     }
     gaps.extend(pods.blind.into_iter().chain(left_out));
@@ -163,7 +164,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let groups = grouped(
         groups
             .into_iter()
-            .flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(&it.events)), it))),
+            .flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(facts, &it.events)), it))),
     );
     let mut explain = |key @ (node, cause): &(&str, Cause), group: &[Failing<'_>]| {
         let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
@@ -217,8 +218,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(gaps))
 }
 
-fn error_of(events: &[&Event]) -> (Option<Cause>, Option<&'static str>) {
-    (events.iter().map(|it| Cause::of(&it.message)).min(), known_error(events))
+fn cause_of(facts: &Facts<'_>, events: &[&Event]) -> Option<Cause> {
+    events.iter().map(|it| facts.derived(&it.message, || Cause::of(&it.message))).min()
+}
+
+fn error_of(facts: &Facts<'_>, events: &[&Event]) -> (Option<Cause>, Option<&'static str>) {
+    (cause_of(facts, events), known_error(facts, events))
 }
 
 /// Whether another node has it, and one at a time may use it: that is CSI012's.

@@ -80,13 +80,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         opened.extend(first.into_iter().map(|it| (it, detail)));
         others.extend(rest.into_iter().map(|it| (it, detail)));
     }
-    // One that is not opened is counted with the first of its series.
+    // One that is not opened is counted with the first of its series that still waits or has failed.
     let mut unopened = grouped(others.into_iter().map(|it| (series(&it.0), it)));
     let mut counts: BTreeMap<Option<&str>, usize> = BTreeMap::new();
     let mut groups: BTreeMap<Option<&str>, Vec<(ObjectRef, Evidence)>> = BTreeMap::new();
     for (subject, detail) in opened {
-        let alike = unopened.remove(&series(&subject)).map_or(0, |it| it.len());
         let Some((object, status)) = subject.to_object().zip(reads.take(status(facts, &subject))) else { continue };
+        let stands_for_others = matches!(status.phase, Phase::InProgress | Phase::Failed);
+        let alike = stands_for_others.then(|| unopened.remove(&series(&subject))).flatten().map_or(0, |it| it.len());
         if status.phase != Phase::InProgress {
             reads.failed.extend(status.unread_need.clone());
         }

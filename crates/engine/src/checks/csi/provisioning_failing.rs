@@ -83,7 +83,7 @@ fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, Vec<Unknown>), Ga
     };
     let group = |pvc: &'s Claim, class: &'s StorageClass| {
         let events = errors_of(pvc);
-        (&class.metadata.name, events.iter().map(|it| Cause::of(&it.message)).min(), known_error(&events))
+        (&class.metadata.name, events.iter().map(|it| Cause::of(&it.message)).min(), known_error(facts, &events))
     };
     let (waiting, others) = sample::split(waiting, |(pvc, class)| group(pvc, class));
     let read = facts.each(waiting, |facts, (pvc, class)| {

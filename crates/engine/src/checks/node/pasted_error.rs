@@ -3,12 +3,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
 use crate::cluster::error_lines;
-use crate::cluster::log_levels::{is_fault, is_routine};
 use crate::cluster::rook::daemons::is_of_rook;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::pieces::{Said, has_error_word};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds};
 use crate::knowledge::{self, Versions};
+use crate::log_lines::{is_fault, is_routine, shape};
 use crate::say;
 
 check! {
@@ -82,7 +82,7 @@ pub(crate) fn folded(sources: Vec<Vec<Evidence>>) -> Vec<(Vec<Evidence>, usize)>
             let Source::Event { reason, kind, name } = first.source() else { return None };
             let meanings = knowledge::all().meanings(&first.excerpt, &first.source().names(), &Versions::new());
             let known = meanings.first().map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.clone());
-            let known = known.unwrap_or_else(|| error_lines::shape(&first.excerpt.replace(name, "")));
+            let known = known.unwrap_or_else(|| shape(&first.excerpt.replace(name, "")));
             (!is_of_rook(name)).then(|| (reason.to_owned(), kind.to_owned(), known))
         });
         match key.map(|it| *places.entry(it).or_insert(all.len())).and_then(|at| all.get_mut(at)) {

@@ -33,10 +33,14 @@ pub(crate) fn newest_by<'e, K: Ord>(
 }
 
 /// The fact that explains the errors of an object. Objects share a finding only if they share this.
-pub(crate) fn known_error(events: &[&Event]) -> Option<&'static str> {
-    let meanings =
-        events.iter().flat_map(|it| knowledge::all().meanings(&it.message, &[&it.reason], &Versions::default()));
-    meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
+pub(crate) fn known_error(facts: &Facts<'_>, events: &[&Event]) -> Option<&'static str> {
+    #[derive(Clone, Copy)]
+    struct FactId(Option<&'static str>);
+    let of = |event: &Event| {
+        let meanings = knowledge::all().meanings(&event.message, &[&event.reason], &Versions::default());
+        FactId(meanings.into_iter().map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min())
+    };
+    events.iter().filter_map(|it| facts.derived(&format!("{} {}", it.reason, it.message), || of(it)).0).min()
 }
 
 /// Namespace and name of what an event is about.

@@ -15,7 +15,7 @@ use crate::{knowledge, time};
 pub type Unprovisioned<'s> = (&'s Claim, &'s StorageClass);
 
 /// The PVCs of these names. For many names all PVCs are listed, the oldest first, so the result has others too.
-pub(crate) fn pvcs_among<'s>(facts: &Facts<'s>, names: BTreeSet<&str>) -> Result<(Vec<&'s Claim>, Vec<Unknown>), Gap> {
+pub fn pvcs_among<'s>(facts: &Facts<'s>, names: BTreeSet<&str>) -> Result<(Vec<&'s Claim>, Vec<Unknown>), Gap> {
     if names.len() > OPEN_AT_MOST
         && let Some(all) = optional(facts.list::<Claim>(None, Select::all()))?
     {
@@ -42,7 +42,7 @@ pub fn unprovisioned<'s>(facts: &Facts<'s>) -> Result<Vec<Unprovisioned<'s>>, Ga
     gaps.pop().map_or(Ok(pvcs), |it| Err(Gap::Unknown(it)))
 }
 
-pub(crate) fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
+pub fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
     let waits_for_pod = class.volume_binding_mode == "WaitForFirstConsumer"
         && !pvc.metadata.annotations.contains_key("volume.kubernetes.io/selected-node");
     let gone = pvc.metadata.deletion_timestamp.is_some();

@@ -8,7 +8,7 @@ use super::memory::SLACK;
 use super::placement::{nodes, query, selects, terms, untolerated};
 use crate::check::{Severity, Text};
 use crate::cluster::kube::quantity::{MIB, bytes, text};
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::{Node, PodSpec, Taint};
 use crate::say;
@@ -105,9 +105,10 @@ impl<'o> Written<'o> {
         self.object.pointer(pointer).filter(|_| !pointer.is_empty()).unwrap_or(&Value::Null)
     }
 
-    /// Whether it has a rule that only the nodes can judge.
-    pub fn depends_on_nodes(&self) -> bool {
-        !terms(self.get(&self.node_affinity)).is_empty() || self.get(&self.node_selector).is_object()
+    /// Its settings that only the nodes can judge.
+    fn placement(&self) -> (&'o str, Vec<&'o Value>) {
+        let pointers = [&self.node_affinity, &self.node_selector, &self.resources].into_iter().chain(&self.tolerations);
+        (self.name, pointers.map(|it| self.get(it)).collect())
     }
 
     /// The PriorityClass that it names, unless that is one of Kubernetes.
@@ -199,12 +200,30 @@ impl<'o> Written<'o> {
     }
 }
 
-/// The faults on this cluster's nodes that an object would get, and has not got now. `None` if a node cannot be read.
-pub fn new_on_nodes(facts: &Facts<'_>, now: Option<&Value>, planned: &Value) -> Result<Option<Vec<Fault>>, Gap> {
+/// The faults on this cluster's nodes that an object would get, and has not got now. `now` is the live object, if there is one.
+/// `None` if a read is missing that would decide it.
+pub fn new_on_nodes(
+    facts: &Facts<'_>,
+    now: Result<Option<&Value>, Gap>,
+    planned: &Value,
+) -> Result<Option<Vec<Fault>>, Gap> {
+    let now = match now {
+        Err(Gap::NotInstalled(_)) => Some(None),
+        now => optional(now)?,
+    };
+    let before = Vec::from_iter(now.flatten().into_iter().flat_map(of).map(|it| it.placement()));
+    if of(planned).iter().all(|it| before.contains(&it.placement())) {
+        return Ok(Some(Vec::new()));
+    }
     let Some(nodes) = nodes(facts, None)?.filter(|it| !it.is_empty()) else { return Ok(None) };
     let faults = |object| Vec::from_iter(of(object).iter().filter_map(|it| it.on_nodes(&nodes)));
+    let found = faults(planned);
+    // A node or a live object that was not read may clear them.
+    facts.nodes()?;
+    let now = now.filter(|_| facts.flaws().is_empty());
+    let Some(now) = now else { return Ok(found.is_empty().then_some(found)) };
     let known = now.map(faults).unwrap_or_default();
     // A new DaemonSet may be meant for other nodes, such as those of another architecture.
     let severity = if now.is_none() && planned["kind"] == "DaemonSet" { Severity::Info } else { Severity::Warning };
-    Ok(Some(faults(planned).into_iter().filter(|it| !known.contains(it)).map(|it| Fault { severity, ..it }).collect()))
+    Ok(Some(found.into_iter().filter(|it| !known.contains(it)).map(|it| Fault { severity, ..it }).collect()))
 }

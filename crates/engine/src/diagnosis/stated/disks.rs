@@ -6,10 +6,10 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy, Source};
 use crate::checks::node::pasted_error;
 use crate::checks::osd::device_skipped;
 use crate::checks::osd::device_skipped::own_fsid;
-use crate::cluster::log_levels::is_fault;
 use crate::cluster::osd::prepare_log::{Device, Verdict, is_partition, parse};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Facts, Log, LogLine};
+use crate::log_lines::is_fault;
 use crate::say;
 
 pub(super) fn find(facts: &Facts<'_>, pieces: &Pieces, findings: &[Found]) -> Option<Found> {

@@ -1,8 +1,8 @@
 //! The command that a reporter typed after a prompt. It identifies the output that follows, its namespace, and whether it
 //! is complete.
 
-use super::signs::Signs;
 use crate::facts::{Kind, kinds};
+use crate::signs::Signs;
 
 /// A command line that was understood.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -3,8 +3,8 @@
 use ipnet::IpNet;
 
 use super::loose::has_error_word;
-use super::signs::Signs;
 use crate::facts::hosts::{Config, ConfigNode, Corosync, CorosyncHost, Quorum};
+use crate::signs::Signs;
 
 const SIGNS: [&str; 7] =
     ["Quorate:", "Nodeid ", "LINK ID", "ring0_addr", "config_version", "public_network", "cluster_network"];

@@ -52,14 +52,18 @@ struct Log<'p> {
     file: &'p str,
 }
 
-/// The tree and its notes. `ends` has the last time in each file.
+/// The tree and its notes. `ends` has the last time in each file. `drivers` is the cluster, if that is ceph-csi without Rook.
 pub(super) fn gather(
     pieces: &[(String, Piece)],
     ends: &BTreeMap<&str, Timestamp>,
     is_without_kubernetes: bool,
+    drivers: Option<Cluster>,
 ) -> (Tree, Notes) {
-    let (home, name, operator) =
-        if is_without_kubernetes { [hosts::CLUSTER; 3].map(str::to_owned).into() } else { cluster(pieces) };
+    let (home, name, operator) = match &drivers {
+        Some(it) => (it.ns.clone(), it.name.clone(), it.operator_ns.clone()),
+        None if is_without_kubernetes => [hosts::CLUSTER; 3].map(str::to_owned).into(),
+        None => cluster(pieces),
+    };
     let mut all = Gathered { home: home.clone(), ..Gathered::default() };
     let (mut logs, mut now, mut old) = (Vec::new(), None, BTreeSet::new());
     for (file, piece) in pieces {
@@ -149,7 +153,7 @@ pub(super) fn gather(
     let mut notes = Notes::new(Format::Pieces);
     notes.taken = Some(newest(&tree)).max(now);
     notes.coverage = all.coverage;
-    notes.cluster = Some(cluster).filter(|_| is_seen);
+    notes.cluster = drivers.or(is_seen.then_some(cluster));
     // Why a daemon has failed, and why systemd does not start it again, are two faults.
     for it in &mut said {
         let mut words =

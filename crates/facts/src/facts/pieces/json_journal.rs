@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::loose::has_error_word;
-use super::signs::Signs;
+use crate::signs::Signs;
 
 /// No entry is printed on more lines.
 const ENTRY_LINES: usize = 200;

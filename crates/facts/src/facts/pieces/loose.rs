@@ -5,8 +5,8 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use super::signs::Signs;
 use crate::knowledge::{self, Versions};
+use crate::signs::Signs;
 
 /// Multus quotes whole configurations in its errors.
 const LONGEST: usize = 32 << 10;

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use super::signs::Signs;
+use crate::signs::Signs;
 
 pub(super) fn remove(text: &str) -> String {
     let mut plain = String::with_capacity(text.len() + 1);

@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 
-pub(super) struct Signs {
+pub(crate) struct Signs {
     strings: &'static [&'static str],
     searcher: OnceLock<AhoCorasick>,
 }
