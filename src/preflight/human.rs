@@ -30,7 +30,8 @@ pub fn page(mut page: Page, answer: &Answer, lang: Lang, look: Look) -> String {
     answer.blind.iter().for_each(|text| page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &told(text, lang)));
     answer.notes.iter().for_each(|text| page.hang(&[(Ink::Info, "i ")], Ink::Plain, &told(text, lang)));
     if answer.may() != May::No {
-        steps(&mut page, &say!("BEFORE"), &answer.before, lang);
+        let title = if matches!(answer.about, About::Upgrade) { say!("ORDER OF THE UPGRADE") } else { say!("BEFORE") };
+        steps(&mut page, &title, &answer.before, lang);
         steps(&mut page, &say!("AFTERWARDS"), &answer.after, lang);
     } else if matches!(answer.about, About::Upgrade) && answer.before.len() > 1 {
         // Blockers are often resolved along the way. No command is shown while one remains.

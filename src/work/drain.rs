@@ -78,16 +78,15 @@ pub(crate) fn plan(facts: &Facts<'_>, batches: &[Vec<String>]) -> Result<Proposa
         add_batch(facts, &placement, &mut plan, batch, !pinned.iter().any(|it| batch.contains(&it.spec.node_name)))?;
     }
     let order = some_of(batches.iter().map(|it| it.join("+")), 6);
-    plan.outline = vec![
-        if batches.len() > 1 {
-            say!("in turn, each when Ceph is healthy again: {}", order)
-        } else {
-            say!("on {}:", order)
-        },
-        say!("set noout on its OSDs, keep its mon from being failed over, and drain it"),
+    let drain = say!("set noout on its OSDs, keep its mon from being failed over, and drain it");
+    plan.outline = match batches.len() {
+        1 => vec![say!("{} {}", say!("on {}:", order), drain)],
+        _ => vec![say!("in turn, each when Ceph is healthy again: {}", order), drain],
+    };
+    plan.outline.extend([
         say!("the work on the node: by you, or by --reboot-command"),
         say!("uncordon it, wait for its OSDs, its mon and its CSI drivers, and restore both settings"),
-    ];
+    ]);
     plan.notes.push(say!("evicted pods lose their emptyDir volumes"));
     let services = [
         (facts.mds_pods()?, "rook-ceph-mds-", "CephFilesystem"),

@@ -11,7 +11,7 @@ use crate::cluster::node::budgets::tight;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Unknown, Why, both};
 use crate::fix::Condition;
-use crate::fix::condition::Held;
+use crate::fix::condition::{Held, answer_of_ceph};
 use crate::impact::placement::Placement;
 use crate::impact::quorum::Quorum;
 use crate::lang::{Text, listed};
@@ -231,7 +231,11 @@ pub(super) fn may_stop(facts: &Facts<'_>, placement: &Placement<'_>, nodes: &[St
     }
     let up = Vec::from_iter(tree.osds().filter(|it| osds.contains(&it.id) && !it.is_down()).map(|it| it.id));
     // A bundle has no answer of Ceph, and nothing is changed there.
-    match (!up.is_empty()).then(|| Condition::OkToStop { osds: up }.judge(facts)) {
+    let ask = || match placement.silent.is_empty() {
+        true => answer_of_ceph(facts, &up),
+        false => Condition::OkToStop { osds: up.clone() }.judge(facts),
+    };
+    match (!up.is_empty()).then(ask) {
         None | Some(Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. }))) => Ok(Held::Yes),
         Some(held) => held,
     }

@@ -18,6 +18,7 @@ mod followed;
 mod in_cluster;
 mod inside;
 mod lists;
+mod mon_latency;
 mod paths;
 mod proxy;
 mod record;
@@ -218,6 +219,11 @@ impl Live {
                 Answer::Text(self.ceph_answer(ns, &Vec::from_iter(command.split(' ')), true, false).await?)
             }
             Fact::Socket { ns, pod, container, daemon, command } => {
+                if *command == crate::facts::query::MON_LATENCY
+                    && let Some(latency) = self.latency_of_quick_mon(ns, daemon).await
+                {
+                    return Ok(Answer::Text(latency));
+                }
                 let at = Container { ns: ns.clone(), pod: pod.clone(), container: container.clone() };
                 Answer::Text(self.api.queues.run(&at, command, self.socket(&at, daemon, command)).await?)
             }

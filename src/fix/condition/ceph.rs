@@ -95,6 +95,12 @@ pub(super) fn ok_to_stop(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
             silent
         )));
     }
+    answer_of_ceph(facts, osds)
+}
+
+/// What `ceph osd ok-to-stop` says, which is right only if every OSD that is up runs.
+pub(crate) fn answer_of_ceph(facts: &Facts<'_>, osds: &[i64]) -> Result<Held, Gap> {
+    let answer = facts.ok_to_stop(osds)?;
     Ok(Held::when(answer.ok_to_stop, || match answer.bad_become_inactive.len() {
         0 if !answer.reason.is_empty() => say!("{}", answer.reason),
         0 => say!("Ceph says no ({} PGs are not ok)", answer.num_not_ok_pgs),

@@ -1,5 +1,6 @@
 //! How a Ceph command is run: where the probe was answered first, and together with what is wanted at the same time.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use super::Live;
 use super::exec::{Container, Ran};
 use super::exec_targets::{TIMEOUT, ceph};
 use super::inside::inspection_error;
+use super::mon_latency::PING;
 use super::select_target::{Selected, TargetSelection, Way};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::{CephCommand, Cluster, Why, query, redact};
@@ -27,6 +29,8 @@ const NO_MGR: &str = "no active mgr answers this command";
 #[derive(Default)]
 pub(super) struct CephExec {
     pub climb: OnceCell<TargetSelection>,
+    /// The answer to [`PING`], if there was one in time.
+    pub mon_waits: OnceCell<Option<BTreeMap<String, f64>>>,
     /// Commands that work on any responsive Ceph; sent with the probe.
     wanted: Mutex<Vec<Vec<String>>>,
     /// Commands queued for the container.
@@ -43,7 +47,12 @@ impl CephExec {
 pub(super) fn ahead() -> impl Iterator<Item = Vec<String>> {
     let unused = [CephCommand::Status, CephCommand::CrashLs, CephCommand::PgDumpBrief];
     let words = CephCommand::ALL.iter().filter(move |it| !unused.contains(it)).map(|it| it.words());
-    words.chain([&["osd", "perf"][..]]).map(|it| ceph(it, JSON, CONNECT, LIMIT))
+    words.chain([&["osd", "perf"], PING]).map(read_only)
+}
+
+/// The command line of a query with the usual limits.
+pub(super) fn read_only(words: &[&str]) -> Vec<String> {
+    ceph(words, JSON, CONNECT, LIMIT)
 }
 
 impl Live {

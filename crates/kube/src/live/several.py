@@ -1,18 +1,20 @@
 # Runs several commands in a Ceph container. Each argument is a command as a JSON list. Each result is reported at once,
 # with its length first, so that one command's output cannot pass for another's. Runs on Python 3.6.
-import json, os, sys, threading
+import json, os, sys, threading, time
 
 arguments = [json.loads(argument) for argument in sys.argv[1:]]
 lines = [line for line in arguments if isinstance(line, list)]
 # Commands that a diagnosis may need later. They run only where they are cheap: over librados, in a small cluster.
 ahead = next((it for it in arguments if isinstance(it, dict)), {"lines": []})
 lock = threading.Lock()
+quorum = []
 # In a mon, one CLI at a time: it counts against the daemon's memory limit.
 clis = threading.Semaphore(1 if "ROOK_CEPH_MON_HOST" in str(lines) else len(lines))
 PLAIN = "status,time-sync-status,versions,quorum_status,osd tree,osd dump,osd df,fs dump,osd metadata,osd crush rule dump,crash ls,config dump,osd perf,df,osd pool stats"
 COMMANDS = {words: {"prefix": words} for words in PLAIN.split(",")}
 COMMANDS["health detail"] = {"prefix": "health", "detail": "detail"}
 COMMANDS["osd pool ls detail"] = {"prefix": "osd pool ls", "detail": "detail"}
+COMMANDS["ping mon.*"] = None
 OF_MGR = ("osd df", "crash ls", "osd perf", "osd pool stats")
 TIMED_OUT = (1, b"", b"timed out")
 
@@ -71,7 +73,26 @@ def within(seconds, work):
     thread.join(seconds)
     return results[0] if results else TIMED_OUT
 
+# The longest wait of each mon in the quorum for `mon_status`, which needs the lock that it holds while it writes to its store.
+# A mon that fails, or has not answered in time, is left out.
+def time_mons():
+    waits = {}
+    def longest(name):
+        seconds = []
+        for _ in range(4):
+            began = time.time()
+            if cluster.mon_command(json.dumps({"prefix": "mon_status"}), b"", target=name)[0]:
+                return
+            seconds.append(time.time() - began)
+            time.sleep(0.01)
+        waits[name] = max(seconds)
+    for thread in start(lambda name: within(1, lambda: longest(name)), [(name,) for name in quorum]):
+        thread.join()
+    return 0, json.dumps(dict(waits)).encode(), b""
+
 def send(command):
+    if command["words"] == "ping mon.*":
+        return time_mons()
     method = cluster.mgr_command if command["words"] in OF_MGR else cluster.mon_command
     code, out, _ = method(json.dumps(dict(COMMANDS[command["words"]], format="json")), b"")
     return (0, out, b"") if code == 0 else None
@@ -86,7 +107,9 @@ def start(work, jobs):
     return threads
 
 def read_ahead(status):
-    is_small = status and status[0] == 0 and json.loads(status[1].decode())["osdmap"].get("num_osds", 0) <= ahead["osds"]
+    status = status and status[0] == 0 and json.loads(status[1].decode())
+    is_small = status and status["osdmap"].get("num_osds", 0) <= ahead["osds"]
+    quorum.extend(status.get("quorum_names", []) if status else [])
     return start(lambda at, line: report(at, is_small and query(parse(line))), enumerate(ahead["lines"], len(lines)))
 
 def run(at, line):
