@@ -11,7 +11,6 @@ use rookdoctor_engine::actions::mounts;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::ceph::answer_of_ceph;
 use super::consumers::{self, Consumer};
 use crate::check::Text;
 use crate::checks::csi::list_processes;

@@ -12,12 +12,14 @@ use crate::checks::opr::do_not_reconcile_left::{self, image_of};
 use crate::checks::osd::osds_not_deployed;
 use crate::cluster::csi::pending_pvcs::{is_waiting, pvcs_among, unprovisioned};
 use crate::cluster::kube::namespaces::system_namespaces;
+use crate::cluster::names::grouped;
 use crate::cluster::sample::{ListedPods, name_of};
 use crate::diagnosis::Placed;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, both, kinds, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, View, both, kinds, optional};
 use crate::lang::listed;
-use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};
+use crate::objects::kube::{Claim, Deployment, Meta, Pod, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
+use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
 use crate::state::State;
 use crate::status::{Phase, status};
@@ -140,34 +142,62 @@ fn osds_on(facts: &Facts<'_>, node: &str) -> Result<Vec<String>, Gap> {
     Ok(here.filter_map(|row| row.daemon_id("rook-ceph-osd-")).map(str::to_owned).collect())
 }
 
-/// The state of each that does not work. Of many, the first are opened, and the others are judged by lists.
+/// The state of each that does not work. Of many, the first are opened, and the others are judged by one list of each kind.
 pub(super) fn failures<'c>(
     facts: &Facts<'_>,
     consumers: impl IntoIterator<Item = &'c Consumer>,
 ) -> Vec<Result<Option<Text>, Gap>> {
-    let phases = LazyCell::new(|| {
-        let pvcs = facts.list::<Claim>(None, Select::all())?.iter();
-        Ok::<_, Gap>(BTreeMap::from_iter(pvcs.map(|it| (name_of(&it.metadata), it.status.phase.as_str()))))
+    let pvcs = LazyCell::new(|| listed_of(facts, |it: &Claim| (&it.metadata, it.status.phase == "Bound")));
+    let obcs = LazyCell::new(|| listed_of(facts, |it: &BucketClaim| (&it.metadata, it.status.phase == "Bound")));
+    let snapshots = LazyCell::new(|| listed_of(facts, |it: &VolumeSnapshot| (&it.metadata, it.is_ready())));
+    let consumers = Vec::from_iter(consumers);
+    let namespaces = consumers.iter().skip(OPEN_AT_MOST).filter_map(|it| match it {
+        Consumer::Pod { ns, .. } => Some(ns.as_str()),
+        _ => None,
     });
-    let mut workloads = BTreeSet::new();
-    let failure = |(at, consumer): (usize, &'c Consumer)| match consumer {
-        Consumer::Pvc { ns, name } if at >= OPEN_AT_MOST => {
-            let phase = phases.as_ref().map_err(Clone::clone)?.get(&(ns.as_str(), name.as_str())).copied();
-            Ok(phase.filter(|it| *it != "Bound").map(|phase| say!("{}/{}: {}", ns, name, phase)))
+    let pods = unready_pods(facts, namespaces.collect());
+    let failure = |(at, consumer): (usize, &&Consumer)| {
+        let unready = |list: &Result<Unready<'_>, Gap>, ns: &str, name: &str| {
+            let is_unready = list.as_ref().map_err(Gap::clone)?.contains(&(ns, name));
+            Ok(is_unready.then(|| say!("{}/{}: {}", ns, name, "Pending")))
+        };
+        match consumer {
+            _ if at < OPEN_AT_MOST => consumer.failure(facts),
+            Consumer::Pvc { ns, name } => unready(&pvcs, ns, name),
+            Consumer::Object { of_kind, ns, name } if of_kind == kinds::BUCKET_CLAIM.kind => unready(&obcs, ns, name),
+            Consumer::Object { of_kind, ns, name } if of_kind == kinds::VOLUME_SNAPSHOT.kind => {
+                unready(&snapshots, ns, name)
+            }
+            Consumer::Pod { ns, name, selector } => {
+                let is_successor = |pod: &Pod| pod.status.phase != "Failed" && self::selector(pod) == *selector;
+                let mut here = pods.as_ref().map_err(Gap::clone)?.get(ns.as_str()).into_iter().flatten();
+                let pod = here.find(|it| match selector.is_empty() {
+                    true => it.metadata.name == *name,
+                    false => is_successor(it),
+                });
+                Ok(pod.map(|it| say!("{}/{}: {}", ns, it.metadata.name, "NotReady")))
+            }
+            _ => consumer.failure(facts),
         }
-        Consumer::Pod { ns, name, selector } if at >= OPEN_AT_MOST => {
-            let own = facts.pods_where(ns, "")?.iter().find(|it| it.name == *name && !it.is_replaced());
-            let rows = match own {
-                Some(own) => std::slice::from_ref(own),
-                None if !selector.is_empty() && workloads.insert((ns, selector)) => facts.pods_where(ns, selector)?,
-                None => &[],
-            };
-            let failing = rows.iter().find(|it| !it.is_replaced() && !it.is_well());
-            Ok(failing.map(|it| say!("{}/{}: {}", ns, it.name, it.status)))
-        }
-        _ => consumer.failure(facts),
     };
-    consumers.into_iter().enumerate().map(failure).collect()
+    consumers.iter().enumerate().map(failure).collect()
+}
+
+/// Namespaces and names.
+type Unready<'s> = BTreeSet<(&'s str, &'s str)>;
+
+fn listed_of<'s, T: View>(facts: &Facts<'s>, state: impl Fn(&'s T) -> (&'s Meta, bool)) -> Result<Unready<'s>, Gap> {
+    let all = facts.list::<T>(None, Select::all())?.iter().map(state);
+    Ok(all.filter(|(_, is_ready)| !is_ready).map(|(it, _)| name_of(it)).collect())
+}
+
+/// By namespace. One that is being deleted, or has succeeded, waits for nothing.
+fn unready_pods<'s>(facts: &Facts<'s>, namespaces: BTreeSet<&str>) -> Result<BTreeMap<&'s str, Vec<&'s Pod>>, Gap> {
+    let scopes = if namespaces.len() > OPEN_AT_MOST { vec![None] } else { namespaces.into_iter().map(Some).collect() };
+    let pods = all(scopes.into_iter().map(|ns| facts.list::<Pod>(ns, Select::all())))?.into_iter().flatten();
+    let waits =
+        |it: &&Pod| !it.is_ready() && it.metadata.deletion_timestamp.is_none() && it.status.phase != "Succeeded";
+    Ok(grouped(pods.filter(waits).map(|it| (it.metadata.namespace.as_str(), it))))
 }
 
 pub(super) fn work(facts: &Facts<'_>, consumers: &[Consumer]) -> Result<Held, Gap> {
@@ -228,8 +258,10 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
     }
     let pods = Vec::from_iter(objects.filter(|it| it.kind == kinds::POD.kind));
     let listed = ListedPods::of(facts, pods.iter().map(|it| (it.namespace.as_str(), it.name.as_str())))?;
-    let read = pods.iter().enumerate().map(|(at, it)| match listed.get((&it.namespace, &it.name)) {
-        None if at < OPEN_AT_MOST => optional(facts.object::<Pod>(&it.namespace, &it.name)).map(Option::flatten),
+    let read = pods.iter().map(|it| match listed.get((&it.namespace, &it.name)) {
+        None if listed.may_be((&it.namespace, &it.name), |_| true) => {
+            optional(facts.object::<Pod>(&it.namespace, &it.name)).map(Option::flatten)
+        }
         pod => Ok(pod),
     });
     for (object, pod) in pods.iter().zip(crate::watch::stage::all(read)?) {

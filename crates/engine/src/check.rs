@@ -312,6 +312,11 @@ impl ObjectRef {
         Self::new(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name)
     }
 
+    /// Whether it is a CephCluster, or a namespace that stands for one.
+    pub fn is_cluster(&self) -> bool {
+        self.kind == kinds::CEPH_CLUSTER.kind || self.kind == kinds::NAMESPACE.kind
+    }
+
     pub fn pod(pod: &Pod) -> Self {
         Self { stable: Some(pod.stable_name()), ..Self::of::<Pod>(&pod.metadata) }
     }

@@ -96,8 +96,7 @@ impl<'g> Ground<'g> {
     fn is_needed(&self, cause: usize, effect: usize) -> bool {
         let (cause, placed) = (&self.findings[cause], &self.findings[effect]);
         let Some(first) = cause.finding.objects.first() else { return true };
-        let is_of_cluster =
-            |it: &Placed| it.finding.objects.first().is_none_or(|it| it.kind == kinds::CEPH_CLUSTER.kind);
+        let is_of_cluster = |it: &Placed| it.finding.objects.first().is_none_or(|it| it.is_cluster());
         let is_reconcile = cause.state() == State::Reconciles && !is_of_cluster(cause);
         if is_of_cluster(placed) || !(is_reconcile || first.kind == kinds::STORAGE_CLASS.kind) {
             return true;

@@ -22,7 +22,7 @@ pub(super) enum Thing {
 impl Thing {
     /// Of everything that a finding is about. The CephCluster is no thing: whatever is wrong is wrong with it.
     pub fn all_of(finding: &Finding) -> impl Iterator<Item = Self> {
-        let objects = finding.objects.iter().filter(|object| object.kind != "CephCluster" && object.kind != "Node");
+        let objects = finding.objects.iter().filter(|object| !object.is_cluster() && object.kind != "Node");
         finding.at.iter().cloned().map(Self::Place).chain(objects.map(|object| Self::Object(object.to_string())))
     }
 

@@ -61,7 +61,7 @@ impl<'s> ListedPods<'s> {
     }
 
     /// False if the pod is known to be gone, or not to pass the test.
-    pub fn may_be(&self, name: (&'s str, &'s str), test: impl Fn(&Pod) -> bool) -> bool {
+    pub fn may_be(&self, name: (&str, &str), test: impl Fn(&Pod) -> bool) -> bool {
         self.get(name).map_or(!self.is_complete, test)
     }
 }

@@ -8,6 +8,9 @@ lines = [line for line in arguments if isinstance(line, list)]
 ahead = next((it for it in arguments if isinstance(it, dict)), {"lines": []})
 lock = threading.Lock()
 quorum = []
+# Of connecting, and of the first command.
+first_waits = []
+SLOW_SECONDS = 0.5
 # In a mon, one CLI at a time: it counts against the daemon's memory limit.
 clis = threading.Semaphore(1 if "ROOK_CEPH_MON_HOST" in str(lines) else len(lines))
 PLAIN = "status,time-sync-status,versions,quorum_status,osd tree,osd dump,osd df,fs dump,osd metadata,osd crush rule dump,crash ls,config dump,osd perf,df,osd pool stats"
@@ -41,6 +44,12 @@ def parse(line):
         if words in COMMANDS and line[end + 3] == "json":
             return {"wrapper": line[:start], "limit": int(line[start + 1]), "words": words, "connect": line[end + 1], "flags": line[end + 4:]}
 
+def timed(work):
+    began = time.time()
+    result = work()
+    first_waits.append(time.time() - began)
+    return result
+
 def connect(command):
     import rados
     # The wrapper adds flags from the container's environment.
@@ -57,7 +66,7 @@ def connect(command):
     cluster = rados.Rados(name=take("-n", "client.admin"), conffile=take("--conf", ""))
     cluster.conf_parse_argv(flags)
     cluster.conf_set("client_mount_timeout", command["connect"])
-    cluster.connect()
+    timed(cluster.connect)
     return cluster
 
 # The result of `work`; TIMED_OUT after so many seconds; None if it fails otherwise.
@@ -77,6 +86,9 @@ def within(seconds, work):
 # A mon that fails, or has not answered in time, is left out.
 def time_mons():
     waits = {}
+    # The mon that has just answered may be between two slow writes.
+    if any(it >= SLOW_SECONDS for it in first_waits):
+        return None
     def longest(name):
         seconds = []
         for _ in range(4):
@@ -114,7 +126,7 @@ def read_ahead(status):
 
 def run(at, line):
     command = parse(line)
-    result = command and query(command)
+    result = command and (timed(lambda: query(command)) if at == 0 else query(command))
     threads = read_ahead(result) if at == 0 and ahead["lines"] else []
     # The CLI words Ceph's errors, and works where the bindings do not.
     if not result:
