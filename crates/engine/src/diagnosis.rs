@@ -29,6 +29,7 @@ use jiff::Timestamp;
 use crate::actions;
 use crate::causes;
 use crate::check::{Check, Confidence, Finding, FixKind, Place, Severity};
+use crate::checks::osd::osd_crashing::replacement;
 use crate::configuration::{Comparison, Configuration};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
@@ -371,6 +372,7 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
         if finding.explanation.confidence > crate::check::Confidence::Low {
             culprit::name(facts, &mut finding.remedy, finding.explanation.confidence);
         }
+        replacement::amend_wait(facts, finding);
         // From here on, nothing reads the text of a remedy.
         actions::check(facts, &mut finding.remedy);
         if finding.severity > Severity::Info && !facts.is_without_kubernetes() {

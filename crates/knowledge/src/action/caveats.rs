@@ -4,6 +4,7 @@ use super::Mutation;
 use super::command::Command;
 use super::{Precondition, Verdict};
 use crate::lang::{Text, phrase};
+use crate::operation::CephChange;
 use crate::say;
 
 /// One sentence for each step that is refused, or has an undecided precondition. No reason is given twice.
@@ -22,6 +23,8 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
     let is_rolling = changes.iter().filter(|(step, _)| stops_mon(step)).count() > 1;
     for (step, choice) in changes {
         match step.verdict() {
+            // It comes when the earlier step has done its work, so that it is expected to be refused now.
+            Verdict::False(_) if sets_ratio_back(step, steps) => {}
             Verdict::False(precondition) if is_new(&precondition.harm()) => caveats.extend(step.refusal()),
             // Such advice is shown only with its own line, which has the condition.
             Verdict::Unknown(_) if choice.is_some() && super::preconditions(step).is_none() => {}
@@ -41,6 +44,15 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
         }
     }
     caveats
+}
+
+fn sets_ratio_back(step: &Command, steps: &[Command]) -> bool {
+    fn ratio(step: &Command) -> Option<&str> {
+        let [Mutation::Ceph(CephChange::Ratio { name, .. })] = step.writes() else { return None };
+        Some(name)
+    }
+    let mut earlier = steps.iter().take_while(|it| !std::ptr::eq(*it, step));
+    ratio(step).is_some() && earlier.any(|it| ratio(it) == ratio(step))
 }
 
 /// The changes for this cluster, each with the clause that begins its branch if that is optional.

@@ -15,6 +15,7 @@ use crate::cure::osd_removal::{Removal, erase_labels};
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
+use crate::say;
 use crate::shell::{Command, quoted};
 
 const PVC: &str = "ceph.rook.io/pvc";
@@ -41,6 +42,20 @@ pub(crate) fn of_failing_disk(facts: &Facts<'_>, finding: &Finding) -> Result<Ve
     match (&osds_at(finding)[..], finding.detail.as_deref()) {
         ([id], Some(code)) if FAILING_DISK.contains(&code) => steps(facts, *id, Disk::Failing),
         _ => Ok(Vec::new()),
+    }
+}
+
+/// Where no other failure domain can take the replicas of an OSD that is down, advice must not wait for that.
+pub(crate) fn amend_wait(facts: &Facts<'_>, finding: &mut Finding) {
+    const WAIT: &str = "active+clean without";
+    let (osds, summary) = (osds_at(finding), &mut finding.remedy.summary);
+    if summary.parts().iter().any(|it| it.template.contains(WAIT))
+        && Removal::of(&facts.fresh(), &osds).is_ok_and(|it| it.is_some_and(|it| it.needs_force))
+    {
+        *summary = say!(
+            "{}. Here too few failure domains are left for PGs to become clean, so go on once all are active, and do not erase the old disk before they are clean",
+            summary.clone()
+        );
     }
 }
 
