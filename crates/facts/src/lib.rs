@@ -6,6 +6,7 @@
 //!
 //! - `clean`: sanitizes the cluster's text before it reaches a terminal or a file.
 //! - `decode`, `yaml`, `json_text`: text as people and tools write it.
+//! - `signs`: looks for several strings at once.
 //! - [`log_lines`]: which lines are errors, and which are repeats of each other.
 //! - [`redact`]: removes secrets from everything written to a bundle.
 //! - [`objects`]: views of what is read, only the fields that checks use.
