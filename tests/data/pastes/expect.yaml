@@ -112,5 +112,5 @@ event-followed-by-its-symptom: {codes: [NODE019], says: [Module rbd not found], 
 csi-user-with-wrapped-caps: {codes: []}
 plain-ceph-csi-port: {codes: [NODE019], says: [port of this CSI container, where ceph-csi was installed from], never: [-n rook-ceph, rook-ceph-operator, patch drivers, get cephclusters]}
 plain-ceph-csi-port-and-osd-down: {codes: [CEPH001, NODE019], says: [where ceph-csi was installed from, osd.2], never: [-n rook-ceph, rook-ceph-operator, rook-ceph-tools, patch drivers, get cephclusters]}
-plain-ceph-csi-pgs-inactive: {codes: [CEPH001, NODE019], exit: 2, says: [8 pgs inactive], never: ["└─ ✖ PG_AVAILABILITY", rook-ceph]}
+plain-ceph-csi-pgs-inactive: {codes: [CEPH001, NODE019], exit: 2, says: [8 pgs inactive], never: ["└─ ✖ PG_AVAILABILITY", -n rook-ceph, rook-ceph-operator, rook-ceph-tools]}
 plain-ceph-csi-node-down: {codes: [NODE001], says: [node w1 is not Ready]}

@@ -23,8 +23,9 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
     let is_rolling = changes.iter().filter(|(step, _)| stops_mon(step)).count() > 1;
     for (step, choice) in changes {
         match step.verdict() {
-            // It comes when the earlier step has done its work, so that it is expected to be refused now.
-            Verdict::False(_) if sets_ratio_back(step, steps) => {}
+            Verdict::False(precondition) if sets_ratio_back(step, steps) && is_new(&precondition.harm()) => {
+                caveats.push(say!("It cannot be set back yet, as {}", precondition.harm()));
+            }
             Verdict::False(precondition) if is_new(&precondition.harm()) => caveats.extend(step.refusal()),
             // Such advice is shown only with its own line, which has the condition.
             Verdict::Unknown(_) if choice.is_some() && super::preconditions(step).is_none() => {}
