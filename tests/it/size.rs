@@ -66,24 +66,42 @@ fn counts(diagnosis: &Diagnosis, code: &str) -> BTreeSet<usize> {
     findings.map(|it| it.finding.objects.iter().filter(|it| it.name.starts_with("app-")).count()).collect()
 }
 
+fn cannot_mount(tree: &mut Tree, name: &str, error: &str) {
+    let (data, volume) = (format!("data-{name}"), format!("pvc-{name}"));
+    let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": data}}]);
+    pod(tree, name, volumes, ("Pending", "ContainerCreating"));
+    pvc(tree, &data, &volume, "Bound");
+    let spec = json!({"storageClassName": "rook-ceph-block", "csi": {"driver": RBD}, "claimRef": {"namespace": "apps", "name": data}});
+    let pv = json!({"spec": spec, "status": {"phase": "Bound"}});
+    put(tree, "cluster-scoped-resources/core/persistentvolumes", "PersistentVolume", &volume, pv);
+    warn(
+        tree,
+        ("Pod", name),
+        "FailedMount",
+        &format!("MountVolume.MountDevice failed for volume \"{volume}\" : {error}"),
+    );
+}
+
 #[test]
 fn every_pod_that_cannot_mount_is_in_the_finding_of_its_own_error() {
-    let diagnosis = with_many(|tree, name, error| {
-        let (data, volume) = (format!("data-{name}"), format!("pvc-{name}"));
-        let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": data}}]);
-        pod(tree, name, volumes, ("Pending", "ContainerCreating"));
-        pvc(tree, &data, &volume, "Bound");
-        let spec = json!({"storageClassName": "rook-ceph-block", "csi": {"driver": RBD}, "claimRef": {"namespace": "apps", "name": data}});
-        let pv = json!({"spec": spec, "status": {"phase": "Bound"}});
-        put(tree, "cluster-scoped-resources/core/persistentvolumes", "PersistentVolume", &volume, pv);
-        warn(
-            tree,
-            ("Pod", name),
-            "FailedMount",
-            &format!("MountVolume.MountDevice failed for volume \"{volume}\" : {error}"),
-        );
-    });
-    assert_eq!(counts(&diagnosis, "CSI011"), [1, MANY - 1].into());
+    assert_eq!(counts(&with_many(cannot_mount), "CSI011"), [1, MANY - 1].into());
+}
+
+#[test]
+fn requests_do_not_grow_with_the_pods_that_cannot_mount() {
+    let requests = |count: usize| {
+        let mut tree = base(HEALTHY);
+        for at in 0..count {
+            let error = format!("rpc error: code = Internal desc = {}", ERRORS[at % 2]);
+            cannot_mount(&mut tree, &format!("app-{at:03}"), &error);
+        }
+        let fixture = Fixture::serve(tree);
+        let ran = fixture.run("diagnose -q");
+        assert!(ran.says("CSI011"), "{ran:?}");
+        fixture.double.requests().len()
+    };
+    let (few, many) = (requests(MANY), requests(3 * MANY));
+    assert!(many < few + MANY, "{few} requests, then {many}");
 }
 
 #[test]

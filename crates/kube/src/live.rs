@@ -18,6 +18,7 @@ mod followed;
 mod in_cluster;
 mod inside;
 mod lists;
+mod many_objects;
 mod mon_latency;
 mod paths;
 mod proxy;
@@ -70,6 +71,7 @@ pub struct Live {
     warnings: OnceCell<Result<Option<Vec<Value>>, Why>>,
     /// The table of nodes, which checks want, and the way to Ceph, too.
     nodes: OnceCell<Result<Table, Why>>,
+    wanted: many_objects::Wanted,
     clusters: RwLock<Vec<Cluster>>,
     /// How Ceph commands are run, by the namespace of the CephCluster.
     ladders: Mutex<BTreeMap<String, Arc<CephExec>>>,
@@ -111,6 +113,7 @@ impl Live {
             discovery: OnceCell::new(),
             warnings: OnceCell::new(),
             nodes: OnceCell::new(),
+            wanted: Mutex::default(),
             clusters: RwLock::default(),
             ladders: Mutex::default(),
         }
@@ -129,6 +132,7 @@ impl Live {
             discovery: self.discovery.clone(),
             warnings: OnceCell::new(),
             nodes: OnceCell::new(),
+            wanted: Mutex::default(),
             clusters: RwLock::new(self.clusters.read().unwrap_or_else(PoisonError::into_inner).clone()),
             ladders: Mutex::default(),
         }
@@ -204,9 +208,8 @@ impl Live {
             }
             Fact::Rows { kind, ns, label } => Answer::Rows(self.table(*kind, ns, label).await?),
             Fact::List { kind, ns, select } => Answer::Objects(self.list(*kind, ns.as_deref(), select).await?),
-            Fact::Object { kind, ns, name } | Fact::Whole { kind, ns, name } => {
-                Answer::Objects(self.object(*kind, ns, name).await?)
-            }
+            Fact::Object { kind, ns, name } => Answer::Objects(self.one_of_many(*kind, ns, name).await?),
+            Fact::Whole { kind, ns, name } => Answer::Objects(self.object(*kind, ns, name).await?),
             Fact::SecretNames { ns, select } => Answer::Text(secret_names::answer(&self.secrets(ns, select).await?)?),
             Fact::OkToStop { ns, osds } => Answer::Text(self.ok_to_stop(ns, osds).await?),
             Fact::Log { ns, pod, container, previous } => Answer::Text(self.log(ns, pod, container, *previous).await?),
