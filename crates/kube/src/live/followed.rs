@@ -20,6 +20,7 @@ use super::api::{Failure, PLAIN, spread};
 use super::copy::{Copy, Event, Update};
 use super::lists::TABLE;
 use super::paths::{non_empty, query};
+use crate::facts::query::MON_LATENCY;
 use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Why, kinds};
 use crate::lock;
 
@@ -231,10 +232,11 @@ impl Shared {
     async fn read(&self, fact: &Fact) -> Result<Reading, Why> {
         let live = self.live();
         let Fact::Ceph { ns, command } = fact else {
-            // A `Live` reads discovery and the Warning Events only once.
+            // A `Live` reads discovery, the Warning Events, the list behind many objects and the waits of the mons only once.
             let live = match fact {
                 Fact::Discovery => Arc::new(live.reopened()),
                 Fact::List { .. } => self.for_events(),
+                Fact::Object { .. } | Fact::Socket { command: MON_LATENCY, .. } => Arc::new(live.fresh()),
                 _ => live,
             };
             return live.fetch(fact).await;
