@@ -147,19 +147,20 @@ pub(super) fn failures<'c>(
     facts: &Facts<'_>,
     consumers: impl IntoIterator<Item = &'c Consumer>,
 ) -> Vec<Result<Option<Text>, Gap>> {
-    let pvcs = LazyCell::new(|| listed_of(facts, |it: &Claim| (&it.metadata, it.status.phase == "Bound")));
-    let obcs = LazyCell::new(|| listed_of(facts, |it: &BucketClaim| (&it.metadata, it.status.phase == "Bound")));
-    let snapshots = LazyCell::new(|| listed_of(facts, |it: &VolumeSnapshot| (&it.metadata, it.is_ready())));
+    let pvcs = LazyCell::new(|| listed_of(facts, |it: &Claim| (&it.metadata, unless_bound(&it.status.phase))));
+    let obcs = LazyCell::new(|| listed_of(facts, |it: &BucketClaim| (&it.metadata, unless_bound(&it.status.phase))));
+    let snapshots =
+        LazyCell::new(|| listed_of(facts, |it: &VolumeSnapshot| (&it.metadata, (!it.is_ready()).then_some("Pending"))));
     let consumers = Vec::from_iter(consumers);
     let namespaces = consumers.iter().skip(OPEN_AT_MOST).filter_map(|it| match it {
         Consumer::Pod { ns, .. } => Some(ns.as_str()),
         _ => None,
     });
-    let pods = unready_pods(facts, namespaces.collect());
+    let pods = pods_of(facts, namespaces.collect());
     let failure = |(at, consumer): (usize, &&Consumer)| {
         let unready = |list: &Result<Unready<'_>, Gap>, ns: &str, name: &str| {
-            let is_unready = list.as_ref().map_err(Gap::clone)?.contains(&(ns, name));
-            Ok(is_unready.then(|| say!("{}/{}: {}", ns, name, "Pending")))
+            let state = list.as_ref().map_err(Gap::clone)?.get(&(ns, name)).copied();
+            Ok(state.map(|state| say!("{}/{}: {}", ns, name, state)))
         };
         match consumer {
             _ if at < OPEN_AT_MOST => consumer.failure(facts),
@@ -169,13 +170,8 @@ pub(super) fn failures<'c>(
                 unready(&snapshots, ns, name)
             }
             Consumer::Pod { ns, name, selector } => {
-                let is_successor = |pod: &Pod| pod.status.phase != "Failed" && self::selector(pod) == *selector;
-                let mut here = pods.as_ref().map_err(Gap::clone)?.get(ns.as_str()).into_iter().flatten();
-                let pod = here.find(|it| match selector.is_empty() {
-                    true => it.metadata.name == *name,
-                    false => is_successor(it),
-                });
-                Ok(pod.map(|it| say!("{}/{}: {}", ns, it.metadata.name, "NotReady")))
+                let here = pods.as_ref().map_err(Gap::clone)?.get(ns.as_str()).map_or(&[][..], Vec::as_slice);
+                Ok(unready_pod(here, name, selector).map(|it| say!("{}/{}: {}", ns, it.metadata.name, "NotReady")))
             }
             _ => consumer.failure(facts),
         }
@@ -183,21 +179,45 @@ pub(super) fn failures<'c>(
     consumers.iter().enumerate().map(failure).collect()
 }
 
-/// Namespaces and names.
-type Unready<'s> = BTreeSet<(&'s str, &'s str)>;
+/// The states of those that do not work, by namespace and name.
+type Unready<'s> = BTreeMap<(&'s str, &'s str), &'s str>;
 
-fn listed_of<'s, T: View>(facts: &Facts<'s>, state: impl Fn(&'s T) -> (&'s Meta, bool)) -> Result<Unready<'s>, Gap> {
+fn listed_of<'s, T: View>(
+    facts: &Facts<'s>,
+    state: impl Fn(&'s T) -> (&'s Meta, Option<&'s str>),
+) -> Result<Unready<'s>, Gap> {
     let all = facts.list::<T>(None, Select::all())?.iter().map(state);
-    Ok(all.filter(|(_, is_ready)| !is_ready).map(|(it, _)| name_of(it)).collect())
+    Ok(all.filter_map(|(it, state)| Some((name_of(it), state?))).collect())
 }
 
-/// By namespace. One that is being deleted, or has succeeded, waits for nothing.
-fn unready_pods<'s>(facts: &Facts<'s>, namespaces: BTreeSet<&str>) -> Result<BTreeMap<&'s str, Vec<&'s Pod>>, Gap> {
+fn unless_bound(phase: &str) -> Option<&str> {
+    (phase != "Bound").then_some(if phase.is_empty() { "Pending" } else { phase })
+}
+
+/// By namespace, without those that are being deleted.
+fn pods_of<'s>(facts: &Facts<'s>, namespaces: BTreeSet<&str>) -> Result<BTreeMap<&'s str, Vec<&'s Pod>>, Gap> {
     let scopes = if namespaces.len() > OPEN_AT_MOST { vec![None] } else { namespaces.into_iter().map(Some).collect() };
     let pods = all(scopes.into_iter().map(|ns| facts.list::<Pod>(ns, Select::all())))?.into_iter().flatten();
-    let waits =
-        |it: &&Pod| !it.is_ready() && it.metadata.deletion_timestamp.is_none() && it.status.phase != "Succeeded";
-    Ok(grouped(pods.filter(waits).map(|it| (it.metadata.namespace.as_str(), it))))
+    Ok(grouped(
+        pods.filter(|it| it.metadata.deletion_timestamp.is_none()).map(|it| (it.metadata.namespace.as_str(), it)),
+    ))
+}
+
+/// The pod of this name if it does not work, or else such a successor.
+fn unready_pod<'s>(pods: &[&'s Pod], name: &str, selector: &str) -> Option<&'s Pod> {
+    let fails = |pod: &&Pod| {
+        pod.status.phase != "Succeeded" && !(pod.is_ready() && pod.status.container_statuses.iter().all(|it| it.ready))
+    };
+    if let Some(own) = pods.iter().copied().find(|it| it.metadata.name == name) {
+        return Some(own).filter(fails);
+    }
+    let is_successor = |pod: &&Pod| {
+        let has = |pair: &str| {
+            pair.split_once('=').is_some_and(|(key, value)| pod.metadata.labels.get(key).is_some_and(|it| it == value))
+        };
+        pod.status.phase != "Failed" && selector.split(',').all(has)
+    };
+    pods.iter().copied().filter(fails).find(is_successor)
 }
 
 pub(super) fn work(facts: &Facts<'_>, consumers: &[Consumer]) -> Result<Held, Gap> {

@@ -234,3 +234,25 @@ fn a_fix_waits_for_the_last_of_many_consumers() {
         assert_eq!(held(has_pods, "other"), Held::Yes);
     }
 }
+
+#[test]
+fn the_successor_of_the_last_consumer_may_have_more_labels() {
+    let mut tree = base(HEALTHY);
+    let metadata = json!({"name": "web-new", "namespace": "apps", "labels": {"app": "web", "zone": "a"}});
+    let successor = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Pending"}});
+    tree.write("namespaces/apps/core/pods/web-new.yaml", successor.to_string().into_bytes());
+    let source = bundle(tree);
+    let cluster = run(&source).cluster.unwrap();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    for (selector, works) in [("app=web", false), ("app=db", true)] {
+        let gone = |at, selector: &str| Consumer::Pod {
+            ns: "apps".into(),
+            name: format!("old-{at}"),
+            selector: selector.into(),
+        };
+        let consumers = (0..MANY).map(|at| gone(at, "")).chain([gone(MANY, selector)]).collect();
+        let condition = Condition::ConsumersWork { consumers };
+        let held = runtime.block_on(ask(&source, &cluster, Duration::from_secs(60), |facts| condition.judge(facts)));
+        assert_eq!(held.unwrap() == Held::Yes, works, "{selector}");
+    }
+}

@@ -139,7 +139,7 @@ orphaned-images: {truth: 'Images without a PV fill the quota of a pool. BlueStor
 rbd-driver-renamed: {truth: Helm values gave the RBD driver another name., roots: [CSI007], remedy: drivers.rbd.name}
 bucket-owner-key-replaced: {truth: The Secret of an OBC has a revoked key., roots: [CEPH024], says: [gets 403], remedy: current key}
 s3-unsigned-header: {truth: The uploader does not sign Content-Type. Rook is the development branch of 1.21., roots: [CEPH024], says: [unsigned], remedy: 20.2.5}
-osd-disk-detached: {truth: The disk of osd.1 is gone. Three hosts cannot hold three replicas without it., roots: [OSD006], says: [the OSD's disk is gone], remedy: go on once all are active}
+osd-disk-detached: {truth: The disk of osd.1 is gone. Three hosts cannot hold three replicas without it., roots: [OSD006], says: [the OSD's disk is gone], remedy: replace it once all are active}
 rgw-dns-name-set: {truth: rgw_dns_name lacks the name of the Service., roots: [CEPH023], says: [rgw_dns_name is s3.example.com]}
 csi-service-account-pruned: {truth: The ServiceAccount of the RBD controller was deleted., roots: [NODE013], says: [ctrlplugin-sa does not exist]}
 cephfs-pvc-filled-up: {truth: A CephFS PVC is full., roots: [CSI024], says: [volume is full]}

@@ -50,10 +50,11 @@ pub(crate) fn amend_wait(facts: &Facts<'_>, finding: &mut Finding) {
     const WAIT: &str = "active+clean without";
     let (osds, summary) = (osds_at(finding), &mut finding.remedy.summary);
     if summary.parts().iter().any(|it| it.template.contains(WAIT))
+        && facts.fresh().osd_dump().is_ok_and(|dump| dump.osds.iter().all(|it| it.up != 0 || osds.contains(&it.osd)))
         && Removal::of(&facts.fresh(), &osds).is_ok_and(|it| it.is_some_and(|it| it.needs_force))
     {
         *summary = say!(
-            "{}. Here too few failure domains are left for PGs to become clean, so go on once all are active, and do not erase the old disk before they are clean",
+            "{}. If the OSD must be replaced: too few failure domains are left for PGs to become clean without it, so replace it once all are active and recovery has ended. If you can, keep its disk or PV until they are clean",
             summary.clone()
         );
     }
