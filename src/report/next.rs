@@ -22,6 +22,8 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
     let elsewhere = || needs_probe(report, finding).then(|| "kubectl rookdoctor probe".to_owned());
     let change = remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
     let is_in_progress = report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
+    // Its cure says whether waiting helps.
+    let has_known_message = finding.reason.as_ref().is_some_and(|it| ALL.iter().all(|check| check.name != it.id));
     let fix = || obstacle(report, finding).is_none().then(|| fix(report, finding));
     let command = match confidence {
         _ if finding.code == "ACC002" => Some("kubectl rookdoctor rbac --check".to_owned()),
@@ -32,7 +34,9 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
         Confidence::High if change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some()) => fix(),
         _ if probes => ours("probe"),
         _ if change.is_some() => test(report, finding).or_else(fix),
-        _ if is_live && is_in_progress && remedy.commands.is_empty() => ours("--wait --timeout 10m"),
+        _ if is_live && is_in_progress && remedy.commands.is_empty() && !has_known_message => {
+            ours("--wait --timeout 10m")
+        }
         _ => test(report, finding).or_else(elsewhere),
     };
     command.map(|it| report.aim.aimed(&it))

@@ -195,6 +195,7 @@ pub static ALL: &[&Check] = &[
     &csi::operation_pending::CHECK,
     &csi::volume_missing::CHECK,
     &csi::snapshot_missing::CHECK,
+    &csi::image_not_removed::CHECK,
     &img::ceph_versions_mixed::CHECK,
     &img::rook_versions_mixed::CHECK,
     &img::image_overridden::CHECK,

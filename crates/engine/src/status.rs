@@ -207,9 +207,11 @@ fn own(facts: &Facts<'_>, subject: &Subject, of_part: OfPart) -> Result<Status, 
             "VolumeSnapshot" => facts.object(ns, name)?.map(|it| Ok(volumes::snapshot(facts, it))),
             "CSIDriver" => {
                 metadata::find(facts, subject)?.map(|it| match leader::election(facts, name, &leader::leases(name))? {
-                    Some(since) => {
-                        Ok(Status::new(Phase::InProgress, say!("its new pod waits for the Lease"), Some(since)))
-                    }
+                    Some(election) => Ok(Status::new(
+                        Phase::InProgress,
+                        say!("its new pod waits for the Lease"),
+                        Some(election.since),
+                    )),
                     None => resources::plain(facts, subject, it.meta),
                 })
             }
@@ -256,6 +258,10 @@ fn awaited(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<(Option
         false => follow(facts, std::slice::from_ref(subject), next, &mut reads).split_off(1),
     };
     let tried = own.error.as_ref().and_then(|it| it.at).or(own.since);
+    let is_answer_of = |need: &Subject| {
+        let at = own.error.as_ref().and_then(|it| it.at);
+        matches!(need, Subject::Object { name, .. } if need.is(kinds::CSI_DRIVER) && leader::had_won(facts, name, at))
+    };
     let is_awaited = |need: &Subject, it: &Status| match it.phase {
         // The subject failed before this can have stopped.
         _ if !need.is(kinds::NODE)
@@ -265,6 +271,7 @@ fn awaited(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<(Option
         {
             false
         }
+        Phase::InProgress if is_answer_of(need) => false,
         Phase::InProgress => it.has_just_started(facts, time::RECOVERY),
         // The connections to a node that has lost power take minutes to time out.
         _ => {

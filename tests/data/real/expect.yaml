@@ -265,3 +265,21 @@ subnet-name-mistyped: {truth: 'The pods of the Deployment reports request the Su
 tunnel-address-lost: {truth: 'br-phy of node2, where its tunnels end, has lost its address. A mon there does not answer.', roots: [NET027], confidence: high, says: [br-phy, node2], lacks_data: true}
 multus-account-deleted: {truth: 'The ServiceAccount of Multus was deleted, and then its pods.', roots: [NODE013], confidence: high, says: [kube-system/multus]}
 mounted-volume-osds-blocked: {truth: 'A firewall rule of node1 drops its connections to the OSDs. ceph-fuse buffers the writes, and answers statfs.', roots: [NET027], confidence: high, says: [from node1]}
+# From the blind run, with ceph-csi 3.17.0.
+rgw-cert-wrong-name: {truth: The certificate of the object store lacks the name of its Service., roots: [CEPH019], says: [TLS fails for object store store, lacks the name]}
+osd-leaves-custom-root:
+  truth: The CRUSH buckets were renamed, and osd.1 has restarted into the root default. All PGs are clean and remapped, and Ceph is HEALTH_OK.
+  roots: [CEPH006]
+  confidence: high
+  says: [osd.1 is in CRUSH root default, takes root dc1]
+  remedy: move host node2 into root dc1
+claim-listed-twice: {truth: Two volumes of a pod name one PVC., roots: [CSI011], confidence: high, says: [data and config name the same PVC files]}
+mon-store-of-old-cluster: {truth: mon.c has the store of another cluster., roots: [MON005], confidence: high, remedy: move that data aside, never: [talks to this one]}
+namespace-names-gone-subnet: {truth: The namespace rook-ceph lists a Subnet that does not exist., roots: [OVN018], confidence: high, says: [Subnet net-b]}
+ipam-subnet-provider-suffix: {truth: 'The provider of Subnet backup has the suffix .ovn, unlike that in the new NAD.', roots: [OVN015], says: [backup specifies backup.default.ovn]}
+vpn-table-takes-public-network:
+  truth: Table 52 of node2 diverts the public network; the capture has only the main table. The NAD public-net has lost its last newline.
+  roots: [NET027]
+  says: [node2]
+  never: [was changed, roll back]
+northd-not-working: {truth: ovn-northd is paused. Both databases have their leader., roots: [OVN001], remedy: resume it, never: [restore]}

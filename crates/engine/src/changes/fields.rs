@@ -115,10 +115,16 @@ impl Path {
     }
 }
 
+/// Whether both are the same JSON document in a string, as the configuration of a CNI plugin is.
+fn is_reformatted(before: &Value, after: &Value) -> bool {
+    let parsed = |it: &Value| serde_json::from_str::<Value>(it.as_str()?).ok().filter(Value::is_object);
+    parsed(before).is_some_and(|before| Some(before) == parsed(after))
+}
+
 /// The fields that differ. Items of a list are matched by name, or by position if one was renamed.
 pub(crate) fn differences(path: &Path, before: &Value, after: &Value) -> Vec<Field> {
     let pair = [before, after];
-    if before == after {
+    if before == after || is_reformatted(before, after) {
         return Vec::new();
     }
     let is_whole = pair.contains(&&Value::Null) && WHOLE.iter().any(|it| path.shown.ends_with(it));
@@ -205,6 +211,14 @@ fn own_part(text: &str, other: &str) -> String {
     if text.len().max(other.len()) <= VALUE_LENGTH {
         return text.to_owned();
     }
+    // Every line differs in JSON that was formatted anew.
+    let compact = |it: &str| serde_json::from_str::<Value>(it).ok().map(|it| it.to_string());
+    if (text.contains('\n') || other.contains('\n'))
+        && text.lines().next() != other.lines().next()
+        && let Some((text, other)) = compact(text).zip(compact(other))
+    {
+        return own_part(&text, &other);
+    }
     if text.contains('\n') && other.contains('\n') {
         let others: BTreeSet<&str> = other.lines().collect();
         return format!("… {}", text.lines().filter(|it| !others.contains(it)).collect::<Vec<_>>().join("; "));
@@ -239,6 +253,17 @@ mod tests {
 
     fn texts(fields: Vec<Field>) -> Vec<String> {
         fields.iter().map(Field::text).collect()
+    }
+
+    #[test]
+    fn json_in_a_string_differs_only_by_its_content() {
+        let config =
+            json!({"cniVersion": "0.3.1", "master": "eth1", "mode": "bridge", "name": "public-net", "type": "macvlan"});
+        let (before, pretty) = (json!(format!("{config}\n")), format!("{config:#}"));
+        let changes = |after: &str| texts(differences(&Path::new("config"), &before, &after.into()));
+        assert_eq!(changes(&pretty), [""; 0]);
+        let [change] = &changes(&pretty.replace("macvlan", "ipvlan"))[..] else { panic!() };
+        assert!(change.contains("macvlan") && change.contains("ipvlan"), "{change}");
     }
 
     #[test]

@@ -12,6 +12,7 @@ pub mod driver_missing;
 pub mod driver_name_mismatch;
 pub mod driver_not_registered;
 pub mod host_port_conflict;
+pub mod image_not_removed;
 pub mod mount_failing;
 pub mod mount_hangs;
 pub mod node_plugin_unhealthy;

@@ -4,7 +4,9 @@ use serde_json::{Value, json};
 
 use crate::action::{CephShell, CephTask, Mutation, Object};
 use crate::check::Remedy;
+use crate::cluster::names::is_name;
 use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::objects::kube::Pod;
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::CephCluster;
 use crate::operation::{CephChange, Edit, Resource};
@@ -43,6 +45,20 @@ pub(crate) fn ceph_call(effect: Effect, cluster: &Cluster, words: &str) -> Comma
 /// The same for a call such as `rbd ls`.
 pub(crate) fn data_call(effect: Effect, facts: &Facts<'_>, call: &str) -> Result<Command, Gap> {
     Ok(Command::ceph_tool(effect, data_shell(facts)?, call, ""))
+}
+
+/// In the zone of this gateway. `None` if its pod does not name that.
+pub(crate) fn radosgw_admin(
+    facts: &Facts<'_>,
+    gateway: &Pod,
+    effect: Effect,
+    arguments: &str,
+) -> Result<Option<Command>, Gap> {
+    let flag = |name| {
+        Some(format!(" --{name}={}", gateway.container("rgw")?.flag(&format!("--{name}")).filter(|it| is_name(it))?))
+    };
+    let zone: Option<String> = ["rgw-realm", "rgw-zonegroup", "rgw-zone"].into_iter().map(flag).collect();
+    zone.map(|zone| data_call(effect, facts, &format!("radosgw-admin {arguments}{zone}"))).transpose()
 }
 
 pub fn ceph(cluster: &Cluster, change: CephChange) -> Command {

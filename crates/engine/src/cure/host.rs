@@ -121,9 +121,15 @@ pub(crate) fn cure(facts: &Facts<'_>, hosts: &Hosts<'_>, difference: &Difference
         ),
         Difference::OwnRoute(route) => {
             let cause = say!("{} has the route {}, unlike other nodes", node, route.to_string());
+            let delete = Command::changes(format!("ip route delete {route}")).on(node);
             let remedy =
-                Remedy::proved(say!("delete that route on {}, and remove it from whatever has added it", node))
-                    .step(Command::changes(format!("ip route delete {route}")).on(node));
+                Remedy::proved(say!("delete that route on {}, and remove it from whatever has added it", node)).step(
+                    match route.table {
+                        // It may be the way by which the person is logged in.
+                        Some(_) => delete.when("unless your own session or other traffic needs it"),
+                        None => delete,
+                    },
+                );
             return Ok(Cured { cause, remedy, evidence: seen("routes", format!("{route}; not on {peers}")) });
         }
         Difference::Tunnel { key, here, right } => {

@@ -84,7 +84,8 @@ pub(crate) fn hosts<'s>(facts: &Facts<'s>, node: &str, first: Option<&str>) -> R
 impl<'s> Host<'s> {
     /// `None` for the default route.
     fn route(self, to: IpAddr) -> Option<&'s Route> {
-        self.seen.routing.iter().flatten().filter(|it| it.to.contains(&to)).max_by_key(|it| it.to.prefix_len())
+        let matching = self.seen.routing.iter().flatten().filter(|it| it.to.contains(&to));
+        matching.max_by_key(|it| (it.table.is_some(), it.to.prefix_len()))
     }
 
     pub fn addresses(self) -> impl Iterator<Item = (&'s Link, IpAddr)> {
@@ -130,7 +131,8 @@ impl<'s> Hosts<'s> {
         }
         if let Some(here) = here {
             // It may reach that network through an interface of its own.
-            return match here.to.prefix_len() > there.to.prefix_len() && !here.is_of_address {
+            let is_diverted = here.table.is_some() && there.table.is_none() && here.device != there.device;
+            return match is_diverted || (here.to.prefix_len() > there.to.prefix_len() && !here.is_of_address) {
                 true => Some(Difference::OwnRoute(here)),
                 false => self.of_link(&here.device),
             };
@@ -336,6 +338,8 @@ mod tests {
             (format!("{eth1}link shim 1500 up\n"), Some("no address on shim")),
             (format!("{eth1}link shim 1500 up\naddress shim 192.168.254.2/24\n"), Some("no 192.168.20.0/24 dev shim")),
             (format!("{eth1}{SHIM}via 192.168.20.64/26 link blackhole\n"), Some("own blackhole 192.168.20.64/26")),
+            (format!("{eth1}{SHIM}via 192.168.0.0/16 link vpn0 52\n"), Some("own 192.168.0.0/16 dev vpn0 table 52")),
+            (format!("{eth1}{SHIM}via 192.168.20.0/24 link shim 52\n"), None),
             (format!("{eth1}{SHIM}tunnel ovn-encap-ip 10.9.9.9\n"), Some("tunnel 10.0.0.2")),
             (format!("{eth1}link spare 1500 down\n{SHIM}"), None),
             // Another interface into the same network is no fault.

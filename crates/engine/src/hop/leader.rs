@@ -16,8 +16,15 @@ pub(crate) fn leases(driver: &str) -> [String; 2] {
     [name.clone(), format!("external-attacher-leader-{name}")]
 }
 
-/// When the last leader stopped, if a new pod is about to follow it or has just done so.
-pub(crate) fn election(facts: &Facts<'_>, driver: &str, leases: &[String]) -> Result<Option<Timestamp>, Gap> {
+pub(crate) struct Election {
+    /// When the last leader stopped.
+    pub since: Timestamp,
+    /// When the new one has got the Lease.
+    pub won: Option<Timestamp>,
+}
+
+/// `None` unless a new pod is about to follow the last leader, or has just done so.
+pub(crate) fn election(facts: &Facts<'_>, driver: &str, leases: &[String]) -> Result<Option<Election>, Gap> {
     let Some((plugins, rows)) = optional(both(plugins(facts), facts.csi_pods()))? else { return Ok(None) };
     let Some(controller) = plugins.iter().find(|it| it.is_controller() && it.driver() == driver) else {
         return Ok(None);
@@ -34,10 +41,18 @@ pub(crate) fn election(facts: &Facts<'_>, driver: &str, leases: &[String]) -> Re
         match time::older(facts, spec.renew_time, RETRY) {
             true => spec
                 .renew_time
-                .filter(|it| time::is_within(facts, Some(*it), time::STAGE) && has_new_pod(duration * 2 + RETRY)),
+                .filter(|it| time::is_within(facts, Some(*it), time::STAGE) && has_new_pod(duration * 2 + RETRY))
+                .map(|since| Election { since, won: None }),
             false => {
-                spec.acquire_time.filter(|it| time::is_within(facts, Some(*it), RETRY))?.checked_sub(duration).ok()
+                let won = spec.acquire_time.filter(|it| time::is_within(facts, Some(*it), RETRY))?;
+                Some(Election { since: won.checked_sub(duration).ok()?, won: Some(won) })
             }
         }
     }))
+}
+
+/// Whether the leader of that moment was the new one, so that an error of then is not due to the election.
+pub(crate) fn had_won(facts: &Facts<'_>, driver: &str, at: Option<Timestamp>) -> bool {
+    let won = election(facts, driver, &leases(driver)).ok().flatten().and_then(|it| it.won);
+    won.zip(at).is_some_and(|(won, at)| won < at)
 }

@@ -74,7 +74,7 @@ proptest! {
         (min_size, zones) in (1..4usize, prop_oneof![Just(0), Just(2)]),
     ) {
         let (tree, pools) = (tree(&down), pool(6, min_size, zones));
-        let listed = Vec::from_iter(pgs.iter().map(|it| Pg { pgid: "1.0".into(), state: "active".into(), acting: it.iter().copied().collect() }));
+        let listed = Vec::from_iter(pgs.iter().map(|it| Pg { pgid: "1.0".into(), state: "active".into(), acting: it.iter().copied().collect(), ..Pg::default() }));
         let placement = Placement::new(&status("active+undersized"), &tree, &pools, &[], Some(&listed));
         for (kind, width) in KINDS {
             let computed = of_pgs(&placement, kind, false).map(|it| (it.can_lose, it.critical.keys().map(number).collect()));
@@ -128,7 +128,7 @@ fn clean_pools_tolerate_what_their_rule_says() {
 #[test]
 fn a_stretch_cluster_survives_a_zone_but_not_both_replicas_in_it() {
     let (tree, pools) = (tree(&BTreeSet::new()), pool(4, 2, 2));
-    let pgs = [Pg { pgid: "1.0".into(), state: "active+clean".into(), acting: vec![0, 2, 4, 6] }];
+    let pgs = [Pg { pgid: "1.0".into(), state: "active+clean".into(), acting: vec![0, 2, 4, 6], ..Pg::default() }];
     let placement = Placement::new(&status("active+clean"), &tree, &pools, &[], Some(&pgs));
     let can_lose = |kind, may_degrade| of_pgs(&placement, kind, may_degrade).unwrap().can_lose;
     assert_eq!([can_lose("zone", true), can_lose("zone", false), can_lose("host", true)], [1, 0, 1]);
@@ -140,7 +140,7 @@ fn a_missing_shard_and_a_recovering_replica_do_not_count() {
     for (state, acting) in
         [("active+undersized+degraded", vec![0, i64::from(i32::MAX), 4]), ("active+recovering+degraded", vec![0, 2, 4])]
     {
-        let pgs = [Pg { pgid: "1.0".into(), state: state.into(), acting }];
+        let pgs = [Pg { pgid: "1.0".into(), state: state.into(), acting, ..Pg::default() }];
         let placement = Placement::new(&status(state), &tree, &pools, &[], Some(&pgs));
         assert_eq!(
             (placement.worst().unwrap().count, of_pgs(&placement, "host", false).unwrap().can_lose),

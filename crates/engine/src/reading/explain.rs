@@ -94,7 +94,7 @@ impl Candidate {
                 let field = self.evidence.first().and_then(|it| looked::field(facts, finding, it, message, &words));
                 let is_unread = field.is_none() && facts.ceph_cluster().is_err();
                 let summary = if is_unread { message.cure_with_fields(&words) } else { remedy.summary };
-                (cause, other_program::fit(facts, finding, message, Remedy { summary, field, ..remedy }))
+                (cause, other_program::fit(facts, finding, message, Remedy { summary, field, ..remedy }.after_field()))
             }
             Cause::Missing(object, origin) => {
                 (say!("{} does not exist or is incomplete", object), remedy_by(&origin.cure, &origin.run, &words()))
@@ -201,6 +201,18 @@ impl Remedy {
             self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
         Self { changes, ..self }
+    }
+
+    /// While the field is wrong, a restart would take it to the pods that still work.
+    fn after_field(self) -> Self {
+        let mut writes = self.steps.iter().flat_map(Command::writes).peekable();
+        let only_restarts =
+            writes.peek().is_some() && writes.all(|it| matches!(it, Mutation::Restart(_) | Mutation::RestartPods(_)));
+        match only_restarts && self.field.as_ref().is_some_and(|it| it.is_blamed) {
+            true => self
+                .by_hand(say!("a restart helps only when the setting is corrected, and its right value is not known")),
+            false => self,
+        }
     }
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::candidate::Hop;
 use super::observations::{Observation, PODS, gather, labels, lately, logged, of_controller};
-use crate::check::{Finding, Place};
+use crate::check::{Finding, Place, Source};
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select};
@@ -20,6 +20,12 @@ pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<V
     let of_state = match state {
         // Ceph has measured the disk of a running mon, whose log is about other things.
         State::MonStore if finding.claim.is_some() && finding.evidence.iter().all(|it| it.source().is_ceph()) => {
+            Ok(Vec::new())
+        }
+        // The mon has told on its socket whose store it has.
+        State::MonStore
+            if finding.evidence.first().is_some_and(|it| matches!(it.source(), Source::AdminSocket { .. })) =>
+        {
             Ok(Vec::new())
         }
         State::Requests | State::MonStore => of_daemons(facts, finding),

@@ -31,8 +31,8 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, are: Connections<'_>
     let route = match optional(leader::election(facts, &class.provisioner, &leader::leases(&class.provisioner)[..1]))?
         .flatten()
     {
-        Some(_) => route.then(say!("holds the Lease"), || Ok(Outcome::InProgress))?,
-        None => route,
+        Some(it) if it.won.is_none() => route.then(say!("holds the Lease"), || Ok(Outcome::InProgress))?,
+        _ => route,
     };
     let route = route.then_secret(facts, secret_ns, secret)?;
     let id = parameter("clusterID");

@@ -2,18 +2,22 @@
 
 use crate::check::{Evidence, ObjectRef};
 use crate::cluster::csi::csi_plugins::{is_ceph_driver, plugins};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, Why, both, kinds, optional};
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{Claim, Deployment, Meta, Pod, VolumeAttachment};
 use crate::objects::rook::CephCluster;
 use crate::objects::snapshot::VolumeSnapshot;
+use crate::products::version::{Minor, minor};
 use crate::reads::{complete, is_unrecorded};
 use crate::subject::{Subject, metadata};
 use crate::{references, time};
 
 /// Kubernetes removes it when no scheduled pod refers to the PVC, not even one that has finished.
 pub(crate) const PVC_PROTECTION: &str = "kubernetes.io/pvc-protection";
+/// The first kubelet that does (kubernetes/kubernetes 122140).
+const MOUNTS_PVC_TWICE: Minor = (1, 35);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Obstacle {
@@ -21,6 +25,8 @@ pub(crate) enum Obstacle {
     Pod,
     /// A Ready node keeps the volume, though no pod there uses it.
     Attachment,
+    /// Two volumes of a pod name one PVC, and its kubelet waits for the second for ever.
+    PvcInTwoVolumes,
     NoSnapshotController,
     NoSnapshotter,
     NoCephCluster,
@@ -130,11 +136,26 @@ fn has_finished(pod: &Pod) -> bool {
     ["Succeeded", "Failed"].contains(&pod.status.phase.as_str())
 }
 
-/// A pod whose ReadWriteOnce volume is attached to another node.
+/// The kubelet ignores a volume that no container mounts.
+fn in_two_volumes(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Evidence>, Gap> {
+    let is_mounted = |name: &str| pod.containers().any(|(it, _)| it.volume_mounts.iter().any(|it| it.name == name));
+    let used = pod.spec.volumes.iter().filter(|it| is_mounted(&it.name));
+    let by_pvc = grouped(used.filter_map(|it| Some((pod.claim_of(it)?, it.name.as_str()))));
+    let Some((pvc, names)) = by_pvc.into_iter().find(|(_, names)| names.len() > 1) else { return Ok(None) };
+    let kubelet = facts.nodes()?.iter().find(|it| it.name == pod.spec.node_name).and_then(|it| minor(&it.version));
+    let excerpt = format!("volumes {} name the same PVC {pvc}", names.join(" and "));
+    let is_affected = kubelet.is_some_and(|it| it < MOUNTS_PVC_TWICE);
+    Ok(is_affected.then(|| Evidence::field(&ObjectRef::pod(pod), "spec.volumes", excerpt)))
+}
+
+/// A pod whose ReadWriteOnce volume is attached to another node, or that names a PVC twice.
 fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Wait>, Gap> {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     if node.is_empty() || !pod.is_starting() || pod.has_sandbox() || pod.claims().next().is_none() {
         return Ok(None);
+    }
+    if let Some(evidence) = in_two_volumes(facts, pod)? {
+        return Ok(Some(Wait::Blocked(Obstacle::PvcInTwoVolumes, evidence)));
     }
     let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;
     let elsewhere = pod.claims().find_map(|pvc| {

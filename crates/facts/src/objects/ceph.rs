@@ -535,6 +535,8 @@ pub struct Pg {
     pub state: String,
     /// The OSDs that serve it now. An unfilled slot holds a number that no OSD has.
     pub acting: Vec<i64>,
+    /// The OSDs that CRUSH chooses for it.
+    pub up: Vec<i64>,
 }
 
 impl Pg {

@@ -195,10 +195,11 @@ messages:
   says: 'missing domain labels [{...}] on node'
   lasts: true
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
-  cure: Give every node these labels. Or, if no StorageClass uses topology, remove them from topology.domainLabels in the values of the chart (ceph-csi-rbd 3.12.0 sets them by default), or --domainlabels from the manifest. That restarts all node plugins, so do not do it while rbd-nbd mounts are in use.
+  cure: Give every node these labels. Or, if no StorageClass uses topology, remove them from nodePlugin.topology.domainLabels of the Driver and of its chart, from CSI_TOPOLOGY_DOMAIN_LABELS of the Rook operator, or from topology.domainLabels of the chart ceph-csi-rbd, whose version 3.12.0 sets them by default. That restarts all node plugins, so do not do it while rbd-nbd mounts are in use.
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'if you want topology, for each label and node'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Helm, to take --domainlabels out, unless rbd-nbd is in use', hazard: stop-io}
+  - {disrupts: 'kubectl -n {object_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'if you want none and a Driver sets them, unless rbd-nbd is in use', hazard: stop-io}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Rook and Helm, to take --domainlabels out, unless rbd-nbd is in use', hazard: stop-io}
   seen: 'missing domain labels [failure-domain/region failure-domain/zone] on node "w1"'
   source: https://github.com/ceph/ceph-csi/issues/4775
 - id: csi-missing-required-parameter-imagefeatures
@@ -310,6 +311,14 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'after that'}
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/issues/4800
+- id: csi-connecting-failed-ret-95-no-auth-method
+  says: 'connecting failed: rados: ret=-95, Operation not supported'
+  lasts: true
+  means: the driver and the mons share no method of authentication, as a ceph.conf turns CephX off for one of them
+  cure: Remove the lines that set auth_client_required or auth_supported to none from the ceph.conf of the driver, which is the ConfigMap csi-ceph-conf-override (without Rook, ceph-config) or a volume in its Driver. New pods of the driver read it. If the mons run without CephX, set it to none there instead; do not turn CephX off in Ceph.
+  possible_fields: ['ConfigMap/csi-ceph-conf-override data.ceph\.conf']
+  seen: 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-95, Operation not supported'
+  source: https://github.com/rook/rook/issues/14926
 - id: csi-rados-ret-95-operation-not-supported
   says: 'rados: ret=-95, Operation not supported'
   in: [ProvisioningFailed, csi-provisioner, csi-rbdplugin]
@@ -329,7 +338,7 @@ messages:
   unless: 'volume deletion failed'
   releases: 'rook >=1.14.0, rook <1.14.2'
   lasts: true
-  means: the chart rook-ceph-cluster of this version swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot are in an erasure coded pool
+  means: the chart rook-ceph-cluster of this version swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot be in an erasure coded pool
   cure: Upgrade the chart rook-ceph-cluster to 1.14.2 or a later 1.14 release, with your values, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:

@@ -102,6 +102,7 @@ messages:
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: multus-delegate-cni-version-while-top-level
   says: 'delegate cni version is {delegate} while top level cni version is'
+  lasts: true
   means: 'the default network is configured for CNI version {delegate}, older than the one that Multus is set to'
   cure: 'Set cniVersion in daemon-config.json of ConfigMap multus-daemon-config to the version of the default network (usually 0.3.1), then restart the kube-multus-ds pods.'
   field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'

@@ -11,7 +11,7 @@ use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::ceph::gateways::{ready_gateway, requests, store_of};
 use crate::cluster::names::is_name;
 use crate::cluster::unread::failed;
-use crate::cure::commands::data_call;
+use crate::cure::commands::radosgw_admin;
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, Why, both, kinds, known, optional};
@@ -205,16 +205,10 @@ fn finding(
     {
         return Ok(None);
     }
-    let flag = |name| {
-        Some(format!(" --{name}={}", pod.container("rgw")?.flag(&format!("--{name}")).filter(|it| is_name(it))?))
-    };
-    let zone: Option<String> = ["rgw-realm", "rgw-zonegroup", "rgw-zone"].into_iter().map(flag).collect();
     // Rook would restore a quota that it has set.
     let command = match declared.filter(|_| is_user_quota) {
         Some(_) => Some(Mutation::OpenEditor(Object::new("cephobjectstoreuser", ns, uid)).into()),
-        None => {
-            zone.map(|zone| data_call(Effect::Changes, facts, &format!("radosgw-admin {fix}{zone}"))).transpose()?
-        }
+        None => radosgw_admin(facts, pod, Effect::Changes, &fix)?,
     };
     let command = command.map(|it| if user.suspended == 0 { it } else { it.with_hazard(Hazard::LoosenSecurity) });
     let advice = if user.suspended == 0 {

@@ -1,5 +1,6 @@
 mod crowded;
 mod low_weight;
+mod remapped;
 
 use std::collections::BTreeSet;
 
@@ -36,6 +37,7 @@ check! {
     /// are not evaluated here, leaves the result unknown.
     ///
     /// If PGs stay remapped, in a cluster of any age: whether a rule needs an OSD whose weight is 0, or under a twentieth of another's.
+    /// Otherwise, if CRUSH finds fewer OSDs for a PG than hold it: whether these are in another root, and whether the rule has room.
     ///
     /// # Why it matters
     /// A pool with three replicas on two hosts stays undersized forever, however healthy every OSD is: waiting does not
@@ -66,6 +68,14 @@ fn low_weight(facts: &Facts<'_>, is_remapped: bool) -> Result<Option<Finding>, G
     low_weight::finding(facts, pools, rules, is_remapped, |rule, tree, size| Some(room(rule, tree, size)?.copies))
 }
 
+/// Why clean PGs stay remapped.
+fn of_remapped(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
+    match low_weight(facts, true)? {
+        None => Ok(known(remapped::finding(facts).settled()?, gaps).flatten()),
+        found => Ok(found),
+    }
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (health, versions) = both(facts.ceph_health(), facts.ceph_versions().settled())?;
     let (cluster, signs) = (facts.cluster()?, raised(health, SIGNS));
@@ -79,7 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(gaps));
     }
     if !cluster.external && is_being_made(facts)? {
-        let low = if is_remapped { low_weight(facts, true)? } else { None };
+        let low = if is_remapped { of_remapped(facts, &mut gaps)? } else { None };
         let few = too_few(
             cluster,
             health,
@@ -101,7 +111,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stops = upgrades || health.raised("PG_AVAILABILITY").is_some();
     // Muting every sign shows awareness.
     let is_muted = !signs.is_empty() && signs.iter().all(|(_, check)| check.muted);
-    let mut findings = Vec::from_iter(low_weight(facts, is_remapped)?);
+    let is_only_remapped = signs.is_empty() && is_remapped;
+    let first = if is_only_remapped { of_remapped(facts, &mut gaps)? } else { low_weight(facts, is_remapped)? };
+    let mut findings = Vec::from_iter(first);
     if signs.is_empty() && !upgrades {
         return Ok(Answered::judged(findings).blind(gaps));
     }

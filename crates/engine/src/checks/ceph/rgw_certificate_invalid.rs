@@ -149,7 +149,7 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let failure =
         Step::GatewayStart.failure(&told.excerpt).or_else(|| Step::GatewayCertificate.failure(&told.excerpt))?;
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
-    let summary = Summary::quoting(say!("object store {}", name), &failure.why());
+    let summary = Summary::quoting(say!("TLS fails for object store {}", name), &failure.why());
 
     let remedy = Remedy::guided(failure.cure())
         .step(restart_gateway(ns, name).when("when the Secret holds the right certificate and key"));

@@ -40,7 +40,7 @@ check! {
     /// finding. A `Multi-Attach error` is covered by CSI012. If the kernel gets no response although Ceph is serving:
     /// features in Ceph's maps that no kernel supports (read balancer mappings, MSR CRUSH rules). If a volume names
     /// gateway or monitor addresses: whether anything still has them. A static volume, which no StorageClass describes,
-    /// is read to get its driver and the name of its Secret.
+    /// is read to get its driver and the name of its Secret. Before Kubernetes 1.35: whether two volumes of the pod name one PVC.
     ///
     /// # Why it matters
     /// The pod does not start. Failures on only one node point to that node: its plugin, its network, its kernel.
@@ -289,6 +289,18 @@ fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], atta
     own.any(|volume| attachments.iter().all(|it| it.volume != volume.name || !it.attached))
 }
 
+fn in_two_volumes(pod: &Pod, listed: &Evidence, finding: Finding) -> Finding {
+    let cause = say!("{}, which a kubelet before 1.35 mounts only once", listed.excerpt);
+    let owner = pod.workload().filter(|(kind, _)| *kind != "Job");
+    let remedy =
+        Remedy::proved(say!("keep one of these volumes in the pod template, and name it in all their volumeMounts. If one of them is readOnly, set that in its volumeMounts instead"))
+            .steps(owner.map(|(kind, name)| super::edit(kind, &pod.metadata.namespace, name)));
+    let summary = finding.summary.clone().because(cause);
+    let finding =
+        Finding { claim: Some(Proof::Tested), evidence: vec![listed.clone()], ..finding.explained(summary, remedy) };
+    finding.lacks(Some(&[]))
+}
+
 /// Of many pods, those with a failed mount in their Events are left to the findings about these.
 fn without_event<'s>(
     facts: &Facts<'s>,
@@ -326,6 +338,9 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         let finding = finding.also([driver_object(&class.provisioner)]).also(class_objects([*class]));
         let finding = finding.at([Place::node(node)]);
         let (Some(held), Ok(Some(obstacle))) = (&status.error, &status.obstacle) else { return Ok(finding) };
+        if *obstacle == Obstacle::PvcInTwoVolumes {
+            return Ok(in_two_volumes(pod, held, finding));
+        }
         let is_held = |row: &&VolumeRow| {
             let own = row.claim.split_once('/').filter(|(ns, _)| *ns == pod.metadata.namespace);
             own.is_some_and(|(_, pvc)| words(&held.excerpt).any(|it| it == pvc) && pod.claims().any(|it| it == pvc))

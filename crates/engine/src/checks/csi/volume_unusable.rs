@@ -43,6 +43,7 @@ check! {
     ///
     /// Also the mounts that CSI027 inspects: one that is full or returns an error counts even if its pod is Ready. Of up to
     /// 96 that work, the Ready pod's log is read: repeated space or I/O errors about a path on the volume count too.
+    /// So do denied writes, if the pod does not run as root and gets no `fsGroup`.
     ///
     /// # Why it matters
     /// The volume is created and mounted, and every Rook pod is healthy, so it looks like an application fault. Usually
@@ -132,6 +133,12 @@ fn ready(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
         let Some(at) = used(facts, pod, container, pvc)? else { return Ok(None) };
         let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
         let evidence = Evidence::log(ns, name, container, line);
+        if fault == Fault::Denied {
+            let is_explained = at.lacks_group();
+            let denied = [UnusableVolume { fault, said: Some(evidence), since: None, at }];
+            let found = if is_explained { finding(facts, &denied)? } else { None };
+            return Ok(found.map(|it| Finding { severity: Severity::Warning, ..it }));
+        }
         if file_limits::is_confirmed(facts, fault, &line.text, &at)? {
             return finding(facts, &[UnusableVolume { fault, said: Some(evidence), since: None, at }]);
         }

@@ -5,15 +5,16 @@ use serde_json::{Value, json};
 use super::subnet_exhausted::sources;
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Summary, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Summary, Text};
 use crate::cluster::names::grouped;
 use crate::cluster::net::networks::network;
 use crate::cluster::ovn::namespace;
 use crate::cluster::rook::daemons::is_of_rook;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, kinds};
 use crate::findings::sandbox::failures;
 use crate::objects::kube::Pod;
 use crate::objects::kube_ovn::Subnet;
+use crate::reads::is_unrecorded;
 use crate::say;
 use crate::shell::Command;
 
@@ -23,7 +24,7 @@ check! {
     ///
     /// # What it looks at
     /// The annotations `ovn.kubernetes.io/logical_switch` and `ovn.kubernetes.io/ip_address` of pods that get no address, against
-    /// the Subnets and their ranges.
+    /// the Subnets and their ranges. Without the first, the same annotation of their namespace.
     ///
     /// # Why it matters
     /// The pod stays in ContainerCreating with the same error as for a full Subnet or a controller that is down. No restart helps.
@@ -62,6 +63,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .flat_map(|failure| failure.pods.iter().filter_map(|pod| Some((*failure, wrong(pod, subnets)?))));
     let by_workload = grouped(all.map(|it| ((&it.1.pod.metadata.namespace, workload(it.1.pod)), it)));
     let cluster = facts.cluster()?;
+    let others = unaddressed.iter().flat_map(|failure| failure.pods.iter().map(|pod| (*failure, pod)));
+    let others =
+        others.filter(|(_, pod)| !pod.metadata.annotations.contains_key(SUBNET) && wrong(pod, subnets).is_none());
+    let by_namespace = grouped(others.map(|(failure, pod)| (pod.metadata.namespace.as_str(), failure)));
+    let of_namespaces = facts.fresh().each(by_namespace, |facts, (ns, failures)| {
+        let object = ObjectRef::new(kinds::NAMESPACE, "", ns);
+        let whole = facts.whole(kinds::NAMESPACE, "", ns)?;
+        let Some(listed) = whole.and_then(|it| it["metadata"]["annotations"][SUBNET].as_str()) else { return Ok(None) };
+        let seen = Evidence::field(&object, SUBNET, listed);
+        Ok(of_namespace(ns, listed, subnets).map(|(summary, remedy)| {
+            let finding = failures[0].finding(cluster, object, summary, remedy).at([network("ovn")]);
+            let finding = finding.at(failures.iter().map(|it| Place::node(&it.node)));
+            Finding { evidence: [vec![seen], finding.evidence].concat(), ..finding }
+        }))
+    })?;
     let findings = by_workload.values().map(|all| {
         let (failure, wrong) = &all[0];
         let (summary, remedy) = words(wrong);
@@ -70,7 +86,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let finding = failure.finding(cluster, ObjectRef::pod(wrong.pod), summary, remedy).at([network("ovn")]);
         Finding { evidence: [vec![seen], finding.evidence].concat(), ..finding }
     });
-    Ok(Answered::judged(findings.collect()).blind(failures.blind))
+    let findings = findings.chain(of_namespaces.seen.into_iter().filter_map(|(_, it)| it)).collect();
+    let unread = of_namespaces.blind.into_iter().filter(|it| !is_unrecorded(it));
+    Ok(Answered::judged(findings).blind(failures.blind).blind(unread))
+}
+
+/// The controller tries the Subnets of a namespace in order, and gives up at one that does not exist.
+fn of_namespace(ns: &str, listed: &str, subnets: &[Subnet]) -> Option<(Summary, Remedy)> {
+    let exists = |name: &&str| subnets.iter().any(|it| it.metadata.name == *name);
+    let first = listed.split(',').next().filter(|it| !it.is_empty() && !subnets.is_empty() && !exists(it))?;
+    let cause = say!("its annotation {} lists the Subnet {}, which does not exist", SUBNET, first);
+    let summary = Summary::from(say!("pods of namespace {} get no address", ns)).because(cause);
+    let rest = Vec::from_iter(listed.split(',').filter(exists)).join(",");
+    let patch = json!({"metadata": {"annotations": {SUBNET: rest}}});
+    let step = (!rest.is_empty()).then(|| Command::from(Mutation::patch(Object::new("namespace", "", ns), patch)));
+    let remedy = Remedy::proved(say!(
+        "list only Subnets that exist in that annotation of the namespace, or create the Subnet {}",
+        first
+    ));
+    Some((summary, remedy.steps(step.map(|it| it.when("if the Subnet was deleted on purpose")))))
 }
 
 fn workload(pod: &Pod) -> (&str, &str) {

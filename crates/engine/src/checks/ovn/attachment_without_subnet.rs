@@ -2,12 +2,14 @@ use std::collections::BTreeSet;
 
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::ovn::namespace;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
+use crate::findings::sandbox::failures;
 use crate::objects::kube_ovn::Subnet;
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
+use crate::state::State;
 use crate::time;
 use crate::time::older;
 
@@ -17,7 +19,7 @@ check! {
     ///
     /// # What it looks at
     /// NetworkAttachmentDefinitions whose addresses come from Kube-OVN: the `provider` that they name must be that of a
-    /// Subnet.
+    /// Subnet. A new NAD has ten minutes for that, unless a pod already fails for it.
     ///
     /// # Why it matters
     /// Pods then get no address for their second interface, or silently get one from the default Subnet, which cannot
@@ -51,8 +53,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let free: Vec<&Subnet> = subnets.iter().filter(|subnet| !is_named(subnet)).collect();
     let is_old = |it: &NetworkAttachment| older(facts, it.metadata.creation_timestamp, time::STAGE);
-    let lost = named.iter().filter(|(it, provider)| !providers.contains(provider.as_str()) && is_old(it));
-    Ok(Answered::judged(lost.map(|(attachment, provider)| finding(attachment, provider, &free)).collect()))
+    let lost = Vec::from_iter(named.iter().filter(|(_, provider)| !providers.contains(provider.as_str())));
+    let failed = if lost.is_empty() { None } else { optional(failures(&facts.fresh()))? };
+    let findings = lost.into_iter().filter_map(|(attachment, provider)| {
+        let refusal = format!("provider {provider} not bind to any subnet");
+        let refused = Vec::from_iter(failed.iter().flat_map(|it| &it.groups).filter(|it| it.error.contains(&refusal)));
+        // The Subnet of a new NAD may still be applied, unless a pod already fails for it.
+        let found = (is_old(attachment) || !refused.is_empty()).then(|| finding(attachment, provider, &free))?;
+        let found = if refused.is_empty() { found } else { found.denies(State::Attachment) };
+        Some(found.at(refused.iter().map(|it| Place::node(&it.node))))
+    });
+    Ok(Answered::judged(findings.collect()))
 }
 
 /// Where the addresses of a network come from, if that is a Subnet of its own.

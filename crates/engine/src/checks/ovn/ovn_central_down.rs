@@ -31,8 +31,9 @@ check! {
     ///
     /// # Fix
     /// Bring the ovn-central pods back, one by one; do not restart ovs-ovn in the meantime. A restore can lose part of
-    /// the database, and with it the ports of running pods: first save `/etc/origin/ovn` of every member. Only if a
-    /// database does not regain quorum, restore it with `nb restore` of the `ko` plugin.
+    /// the database, and with it the ports of running pods: first save `/etc/origin/ovn` of every member. Only if the
+    /// northbound database does not regain quorum, restore it with `nb restore` of the `ko` plugin. If only ovn-northd has no leader, it
+    /// is paused or hangs, and the databases need no repair.
     ///
     /// # References
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; kube-ovn #3919, #1575.
@@ -89,7 +90,10 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
     let remedy = Remedy::guided(say!(
         "bring the ovn-central pods back one at a time and check the database status; do not restart ovs-ovn on any node until there is a leader"
     ));
+    let [northbound, southbound, northd] =
+        LEADERS.map(|(_, label)| pods.iter().filter(|pod| leads(pod, label)).count());
     let remedy = match pods.first() {
+        Some(_) if (northbound, southbound, northd) == (1, 1, 0) && down.is_empty() => of_northd(ns, pods),
         Some(pod) => {
             let (when, name) = match down.first() {
                 Some(pod) => (
@@ -98,14 +102,16 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
                 ),
                 None => ("for a pod whose labels stay different from its role in cluster/status", "<pod>"),
             };
-            let status = "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound";
+            let status = match northbound {
+                1 => "ovn-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound",
+                _ => "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound",
+            };
+            let restore = Command::destroys("kubectl ko nb restore")
+                .when("only if no quorum forms again, with /etc/origin/ovn of every member saved");
             remedy
                 .step(Command::reads(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name)))
                 .step(Command::from(Mutation::Restart(Object::pod(ns, name))).when(when))
-                .step(
-                    Command::destroys("kubectl ko nb restore")
-                        .when("only if no quorum forms again, with /etc/origin/ovn of every member saved"),
-                )
+                .steps((northbound != 1).then_some(restore))
         }
         None => remedy.step(scale_up(ns, "ovn-central").when("if it was scaled down")),
     };
@@ -114,6 +120,18 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
         .at(down.iter().map(|pod| Place::node(&pod.spec.node_name)))
         .evidence(faults.iter().map(|(_, shown)| Evidence::field(&object, "leader", shown.english())))
         .evidence(unready.take(3))
+}
+
+/// Both databases have their leader, so they need no repair.
+fn of_northd(ns: &str, pods: &[Pod]) -> Remedy {
+    let northd = |pod: &str, command: &str| {
+        format!("kubectl -n {ns} exec {pod} -c ovn-central -- ovn-appctl -t ovn-northd {command}")
+    };
+    let pod = if let [only] = pods { only.metadata.name.as_str() } else { "<pod>" };
+    Remedy::guided(say!("both databases have a leader, but no ovn-northd is active: resume it if it is paused, or else restart one ovn-central pod"))
+        .steps(pods.iter().map(|it| Command::reads(northd(&it.metadata.name, "status"))))
+        .step(Command::changes(northd(pod, "resume")).when("for one that is paused, and not on purpose"))
+        .step(Command::from(Mutation::Restart(Object::pod(ns, pod))).when("for one that does not answer"))
 }
 
 /// Whether the pod is Ready and has this label of a leader.

@@ -31,6 +31,8 @@ pub struct Route {
     pub device: String,
     /// The kernel has added it for an address.
     pub is_of_address: bool,
+    /// A table that a rule puts before the main one, as a VPN does.
+    pub table: Option<u32>,
 }
 
 impl Route {
@@ -47,6 +49,7 @@ impl std::fmt::Display for Route {
             _ if self.drops() => write!(f, "{device} {}", self.to),
             Some(gateway) => write!(f, "{} via {gateway} dev {device}", self.to),
             None => write!(f, "{} dev {device}", self.to),
-        }
+        }?;
+        self.table.map_or(Ok(()), |table| write!(f, " table {table}"))
     }
 }

@@ -130,11 +130,12 @@ impl NodeOutput {
                     Some(Parent { name: parent.into(), kind: kind.into(), mode: mode.into() });
             }
             ["address", name, address] => self.link_mut(name)?.addresses.push(address.parse().ok()?),
-            ["via", to, gateway, device] => self.read_routes.push(Route {
+            ["via", to, gateway, device, ref table @ ..] => self.read_routes.push(Route {
                 to: to.parse().ok()?,
                 gateway: gateway.parse().ok(),
                 device: device.into(),
                 is_of_address: gateway == "kernel",
+                table: table.first().map(|it| it.parse()).transpose().ok()?,
             }),
             ["netlink"] => self.routing = Some(std::mem::take(&mut self.read_routes)),
             ["tunnel", key, value] => drop(self.tunnel.insert(key.into(), value.trim_matches('"').into())),

@@ -1,4 +1,4 @@
-# Prints the names of the RBD images by pool, and of the CephFS subvolumes by filesystem. It opens no image.
+# Prints the names of the RBD images by pool, and of the CephFS subvolumes by filesystem. It opens only deleted images that the mgr fails to remove.
 # With an argument, it adds the UUIDs of the CephFS snapshots.
 # It runs in a mon pod, on Python 3.6, between single quotes.
 import errno
@@ -36,7 +36,27 @@ def read(send: "Any", prefix: str, **arguments: object) -> "Any":
     return json.loads(out.decode())
 
 
-def images(pool: str) -> "dict[str, list[str]]":
+def held(io: "Any", pool: str) -> "list[object] | None":
+    """None if the time is over before any is found. A removal also fails while a VolumeSnapshot or clone needs the image."""
+    found: list[object] = []
+    tasks = [it for it in read(ceph.mgr_command, "rbd task list") if it["refs"]["action"] == "trash remove" and it["refs"]["pool_name"] == pool and it.get("retry_message")]
+    end = time.time() + RETAINED_SECONDS
+    for task in tasks:
+        if time.time() > end:
+            return found or None
+        refs = task["refs"]
+        io.set_namespace(refs["pool_namespace"])
+        try:
+            with rbd.Image(io, image_id=refs["image_id"], read_only=True) as image:
+                count = sum(it["namespace"] == rbd.RBD_SNAP_NAMESPACE_TYPE_USER and not it["name"].startswith("csi-") for it in image.list_snaps())
+        except rbd.ImageNotFound:
+            continue
+        if count:
+            found.append({"namespace": refs["pool_namespace"], "id": refs["image_id"], "snapshots": count, "error": task["retry_message"]})
+    return found
+
+
+def images(pool: str) -> "dict[str, object]":
     io = ceph.open_ioctx(pool)
     names: list[str] = []
     trash: list[str] = []
@@ -44,7 +64,15 @@ def images(pool: str) -> "dict[str, list[str]]":
         io.set_namespace(namespace)
         names += rbd.RBD().list(io)
         trash += [it["name"] for it in rbd.RBD().trash_list(io)]
-    return {"names": names, "trash": trash}
+    # The names count even if the mgr never answers.
+    listed: dict[str, object] = {"names": names, "trash": trash}
+    pools[pool] = listed
+    if not trash or not status["mgrmap"]["available"]:
+        return listed
+    try:
+        return dict(listed, held=held(io, pool))
+    except (rados.Error, rbd.Error):
+        return listed
 
 
 def snapshots(filesystem: str) -> "list[Any]":

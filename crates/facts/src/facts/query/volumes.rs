@@ -26,6 +26,8 @@ pub struct VolumeLists {
 pub struct VolumeList {
     pub names: BTreeSet<String>,
     pub trash: BTreeSet<String>,
+    /// Of the trash; `None` if that is empty, or was not inspected.
+    pub held: Option<Vec<HeldImage>>,
     /// The group of each subvolume that is not in `csi`.
     pub groups: BTreeMap<String, String>,
     /// The UUIDs of the snapshots in a filesystem, if they were listed.
@@ -33,6 +35,16 @@ pub struct VolumeList {
     /// A subvolume that was removed with its snapshots retained may be among the names.
     pub is_partial: bool,
     pub error: Option<String>,
+}
+
+/// A deleted image that the mgr cannot remove, as it has snapshots that ceph-csi has not made.
+#[derive(Debug, Deserialize)]
+pub struct HeldImage {
+    pub namespace: String,
+    pub id: String,
+    pub snapshots: usize,
+    /// That of the mgr's task.
+    pub error: String,
 }
 
 impl<'s> Facts<'s> {

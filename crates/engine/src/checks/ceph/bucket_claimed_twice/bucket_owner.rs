@@ -7,11 +7,14 @@ use crate::cluster::ceph::gateway_logs;
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::names::is_name;
 use crate::cluster::unread::failed;
+use crate::cure::commands::radosgw_admin;
 use crate::facts::access_log::Request;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Unknown, both, optional};
+use crate::hazard::Hazard;
 use crate::objects::object_bucket::BucketClaim;
 use crate::reads::failures;
+use crate::shell::Effect;
 use crate::{say, time};
 
 /// An S3 user whose last request got 403.
@@ -74,9 +77,9 @@ fn finding(
     let (object, other) =
         (ObjectRef::of::<BucketClaim>(&obc.metadata), twin.map(|it| ObjectRef::of::<BucketClaim>(&it.metadata)));
     let link = say!("link the bucket back to S3 user {} (radosgw-admin bucket link)", denied.user);
-    let (summary, remedy) = match (twin.zip(other.as_ref()), owner) {
-        (Some((twin, other)), _) => {
-            let is_first = obc.metadata.creation_timestamp <= twin.metadata.creation_timestamp;
+    let is_first = twin.is_none_or(|it| obc.metadata.creation_timestamp <= it.metadata.creation_timestamp);
+    let (summary, remedy) = match (other.as_ref(), owner) {
+        (Some(other), _) => {
             let newer = if is_first { other } else { &object };
             let own_bucket = say!(
                 "create a new OBC with its own bucketName for the application of {}. Delete neither of the two: with reclaimPolicy Delete, that deletes the bucket and its data, whichever OBC created it",
@@ -106,7 +109,13 @@ fn finding(
     let owner = owner.map(|it| Evidence::field(&object, format!("owner of bucket {bucket}"), it));
     let name = other.as_ref().map(|it| Evidence::field(it, "spec.bucketName", bucket));
     let is_confirmed = owner.is_some();
-    let finding = Finding::critical(object, summary, Remedy::proved(remedy)).also(other);
+    let pod =
+        optional(facts.pod(&gateway.ns, &gateway.name))?.filter(|_| is_confirmed && is_first && is_name(denied.user));
+    let arguments = format!("bucket link --bucket={bucket} --uid={}", denied.user);
+    let step = pod.map_or(Ok(None), |it| radosgw_admin(facts, it, Effect::Disrupts, &arguments))?;
+    let step =
+        step.map(|it| it.with_hazard(Hazard::LoosenSecurity).when("when its present owner no longer needs the bucket"));
+    let finding = Finding::critical(object, summary, Remedy::proved(remedy).steps(step)).also(other);
     let finding =
         finding.evidence([Evidence::log(&gateway.ns, &gateway.name, "rgw", line)]).evidence(owner).evidence(name);
     Ok(Some(if is_confirmed { finding } else { finding.inferred() }))

@@ -17,6 +17,8 @@ use crate::time;
 const PODS: usize = 96;
 /// Words by which an error is that of another machine. The excerpt of a line has `<url>` for any URL.
 const REMOTE: [&str; 4] = ["<url>", " remote ", " sftp", " ssh"];
+/// Words by which a denial is that of a write. A web server is denied reads all the time.
+const WRITES: [&str; 4] = ["touch", "creat", "writ", "mkdir"];
 const SOURCE_FILES: [&str; 8] = [".go", ".java", ".js", ".php", ".py", ".rb", ".rs", ".ts"];
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
@@ -96,7 +98,9 @@ fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<L
         let log = facts.file_errors(ns, &pod.metadata.name, &container.name, false)?;
         let is_on_pvc = |path: &str| pod.volume_named(&container.name, path).is_some_and(|it| is_pvc(&it.name));
         let errors = log.lines.iter().filter(|line| time::is_within(facts, line.at, time::WRITE_REPEAT));
-        let errors: Vec<_> = errors.filter_map(|line| Some((storage_fault(&line.text, is_on_pvc)?, line))).collect();
+        let errors = errors.filter_map(|line| Some((storage_fault(&line.text, is_on_pvc)?, line)));
+        let (denials, others): (Vec<_>, Vec<_>) = errors.partition(|(fault, _)| *fault == Fault::Denied);
+        let errors = if others.is_empty() { denials } else { others };
         let times: BTreeSet<_> = errors.iter().map(|(_, line)| line.at.map(|at| at.as_second())).collect();
         if let Some(&(fault, line)) = errors.last().filter(|_| times.len() > 1 || errors.len() >= BURST) {
             let pvc = facts.object::<Claim>(ns, pvc)?;
@@ -106,7 +110,7 @@ fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<L
     Ok(None)
 }
 
-/// An error that only storage returns, in a line whose every path is on the volume. Working programs log the others too.
+/// A denied write, or an error that only storage returns, in a line whose every path is on the volume. Working programs log the others too.
 fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Fault> {
     let words = Vec::from_iter(line.split([' ', '"', '\'', '`', '=', '(', '[']));
     // The name of the program, and a line of its source code.
@@ -126,7 +130,12 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
     let target = REMOTE.iter().filter_map(|it| line[end..].find(it)).min();
     let action = if line.contains("[receiver]") { "" } else { target.map_or(line, |at| &line[..end + at]) };
     Fault::of(action)
-        .filter(|&fault| (fault == Fault::Full && !is_of_watch) || (fault == Fault::Damaged && fault.is_of_files(line)))
+        .filter(|&fault| match fault {
+            Fault::Full => !is_of_watch,
+            Fault::Damaged => fault.is_of_files(line),
+            Fault::Denied => words.iter().any(|word| WRITES.iter().any(|it| word.starts_with(it))),
+            _ => false,
+        })
         .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
 }
 
@@ -156,6 +165,9 @@ mod tests {
             ("POST https://shop.example/order: write /data/a: no space left on device", Some(Fault::Full)),
             ("cp /data/a /tmp/a: No space left on device", None),
             ("write failed: No space left on device", None),
+            ("touch: cannot touch '/data/page': Permission denied", Some(Fault::Denied)),
+            (r#"open() "/data/write/a.pdf" failed (13: Permission denied)"#, None),
+            ("du: cannot read directory '/data/private': Permission denied", None),
             ("find: '/data/lost+found': Permission denied", None),
             ("I/O error on GET request for /data/users", None),
         ] {

@@ -110,6 +110,12 @@ impl Use<'_> {
         own.or(self.pod.spec.security_context.run_as_user)
     }
 
+    /// Whether it does not run as root, and the kubelet gives it no access to the files.
+    pub fn lacks_group(&self) -> bool {
+        let has_none = self.pod.spec.security_context.fs_group.is_none() || self.without_group().is_some();
+        has_none && self.user().is_some_and(|it| it != 0)
+    }
+
     /// Whether the running container was Ready for a while. Then its spec does not explain a failure.
     pub(crate) fn has_worked(&self) -> bool {
         let status = self.pod.statuses().find(|it| it.name == self.container && !it.ready);
