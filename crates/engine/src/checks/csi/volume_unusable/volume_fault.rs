@@ -112,8 +112,18 @@ impl Use<'_> {
 
     /// Whether it does not run as root, and the kubelet gives it no access to the files.
     pub fn lacks_group(&self) -> bool {
-        let has_none = self.pod.spec.security_context.fs_group.is_none() || self.without_group().is_some();
+        let has_none = self.pod.spec.security_context.fs_group.is_none()
+            || self.without_group().is_some()
+            || self.is_older_than_policy();
         has_none && self.user().is_some_and(|it| it != 0)
+    }
+
+    /// The kubelet applies fsGroup only when it mounts a volume.
+    fn is_older_than_policy(&self) -> bool {
+        self.driver.zip(self.pod.status.start_time).is_some_and(|(CsiDriver { metadata, .. }, started)| {
+            let written = metadata.written_by(&["f:spec", "f:fsGroupPolicy"]).and_then(|it| it.time);
+            written.max(metadata.creation_timestamp) > Some(started)
+        })
     }
 
     /// Whether the running container was Ready for a while. Then its spec does not explain a failure.
@@ -150,9 +160,13 @@ impl Use<'_> {
                 ));
                 (
                     say!("its user cannot write there: the pod's fsGroup {} is not applied, because {}", group, why),
-                    remedy.steps(commands.iter().cloned()),
+                    remedy.steps(commands.iter().cloned()).steps((!commands.is_empty()).then(|| delete(self.pod).remounting().after_that())),
                 )
             }
+            (None, _) if self.is_older_than_policy() => (
+                say!("its user cannot write there, probably as the volume was mounted before the fsGroupPolicy of its driver changed"),
+                Remedy::proved(say!("delete the pod: its volume is remounted, and given to its fsGroup")).step(delete(self.pod).remounting()),
+            ),
             _ => (
                 say!("the files probably belong to another user, and only that user can access them"),
                 self.edited(say!(
