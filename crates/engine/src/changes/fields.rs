@@ -260,7 +260,7 @@ mod tests {
         let config =
             json!({"cniVersion": "0.3.1", "master": "eth1", "mode": "bridge", "name": "public-net", "type": "macvlan"});
         let (before, pretty) = (json!(format!("{config}\n")), format!("{config:#}"));
-        let changes = |after: &str| texts(differences(&Path::new("config"), &before, &after.into()));
+        let changes = |after: &str| texts(differences(&Path::new("spec").key("config"), &before, &after.into()));
         assert_eq!(changes(&pretty), [""; 0]);
         let [change] = &changes(&pretty.replace("macvlan", "ipvlan"))[..] else { panic!() };
         assert!(change.contains("macvlan") && change.contains("ipvlan"), "{change}");
