@@ -211,7 +211,7 @@ fn own_part(text: &str, other: &str) -> String {
     if text.len().max(other.len()) <= VALUE_LENGTH {
         return text.to_owned();
     }
-    // Every line differs in JSON that was formatted anew.
+    // Every line differs in reformatted JSON.
     let compact = |it: &str| serde_json::from_str::<Value>(it).ok().map(|it| it.to_string());
     if (text.contains('\n') || other.contains('\n'))
         && text.lines().next() != other.lines().next()
