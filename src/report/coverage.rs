@@ -27,6 +27,8 @@ enum Covers {
     Pvcs,
     /// The images and subvolumes behind the PVs.
     Volumes,
+    /// The deleted RBD images that keep their space.
+    Trash,
     Obcs,
     /// Counted in nodes.
     Mounts,
@@ -80,6 +82,7 @@ pub(super) fn of(diagnosis: &Diagnosis) -> Vec<Covered> {
         (Covers::Daemons, Some(Extent::of(it.daemons, all))),
         (Covers::Pvcs, listed(it.pvcs, &provisioning_failing::CHECK)),
         (Covers::Volumes, inspected(&volume_missing::CHECK, it.incomplete.volumes, all)),
+        (Covers::Trash, (it.incomplete.trash && !it.incomplete.volumes).then_some(Extent::NotVerified)),
         (Covers::Obcs, listed(it.obcs, &bucket_claim_pending::CHECK)),
         (Covers::Mounts, Some(mounts)),
         (Covers::S3Endpoints, inspected(&endpoint_unreachable::CHECK, it.incomplete.endpoints, it.stores)),
@@ -104,6 +107,7 @@ impl Covered {
             Covers::Daemons => say!("daemons"),
             Covers::Pvcs => say!("PVCs"),
             Covers::Volumes => say!("images and subvolumes"),
+            Covers::Trash => say!("RBD trash"),
             Covers::Obcs => say!("OBCs"),
             Covers::Mounts => say!("mounts"),
             Covers::S3Endpoints => say!("S3 endpoints"),

@@ -125,7 +125,9 @@ fn a_symptom_beside_a_known_error_does_not_hide_it() {
          rook-ceph-mon-a-7c9d8f6b5-x2k4p   0/1     CrashLoopBackOff   9          3h\n",
         "$ kubectl get nodes\nNAME   STATUS     ROLES    AGE   VERSION\nw1     NotReady   <none>   3h    v1.31.0\n",
     ];
-    for name in ["events-without-header", "events-alone", "indented-fence-on-one-line", "sandbox-error-names-its-pod"] {
+    for name in
+        ["events-without-header", "events-alone", "indented-fence-on-one-line", "multus-error-names-its-namespace"]
+    {
         for symptom in symptoms {
             let paste = directory(&[("issue.txt", &format!("{symptom}\n{}", read(name).unwrap()))]);
             let report = report(&paste.path().join("issue.txt"));

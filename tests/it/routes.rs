@@ -379,6 +379,19 @@ fn list_that_was_tested_in_part_is_not_verified() {
 }
 
 #[test]
+fn trash_that_was_not_inspected_is_not_verified() {
+    let says = |held: serde_json::Value| {
+        let tree = edited(capture("helm-release-failed"), &[NAMES, "status=failed"], |it| *it = json!([]));
+        let tree = edited(tree, &["inspect_volume-lists.stdout"], |it| {
+            it["pools"]["replicapool"]["trash"] = json!(["csi-vol-1d3c7911-ccd7-4351-9fcf-e0329d8c397d"]);
+            it["pools"]["replicapool"]["held"] = held.clone();
+        });
+        Fixture::serve(tree).run("diagnose").says("not verified: RBD trash")
+    };
+    assert_eq!([json!([]), json!(null)].map(says), [false, true]);
+}
+
+#[test]
 fn subvolume_of_the_same_name_in_another_group_hides_no_removal() {
     const REMOVED: &str = "csi-vol-b3da38ce-2514-4fa0-b963-32e967b4589e";
     let tree = edited(capture("subvolume-removed"), &["inspect_volume-lists.stdout"], |it| {

@@ -8,7 +8,7 @@ use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
 use crate::checks::csi::mount_hangs::mounts;
 use crate::checks::csi::volume_unusable::ready_pods;
-use crate::checks::csi::{snapshot_missing, volume_missing};
+use crate::checks::csi::{image_not_removed, snapshot_missing, volume_missing};
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::cluster::csi::events::pvcs_named;
@@ -69,6 +69,7 @@ pub struct Uninspected {
     pub quotas: bool,
     pub users: bool,
     pub volumes: bool,
+    pub trash: bool,
 }
 
 pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Placed], degraded: &Degraded) -> Verified {
@@ -96,6 +97,7 @@ pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
             endpoints: is_incomplete(&endpoint_unreachable::CHECK),
             quotas: is_incomplete(&bucket_quota_reached::CHECK),
             volumes: is_incomplete(&volume_missing::CHECK),
+            trash: is_incomplete(&image_not_removed::CHECK),
             users: is_incomplete(&object_user_denied::CHECK),
         },
     }

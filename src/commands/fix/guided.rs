@@ -199,7 +199,7 @@ async fn take(
 }
 
 fn all_taken() -> Guided {
-    Guided::Stopped(say!("no step is left, and the fault is not known to be fixed: diagnose again"))
+    Guided::Stopped(say!("the chosen steps are taken, and the fault is not known to be fixed: diagnose again"))
 }
 
 /// The typed steps, which follow a person if one of `others` lies between these numbers.

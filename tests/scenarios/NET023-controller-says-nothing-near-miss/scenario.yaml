@@ -25,5 +25,5 @@ patch:
       /status/containerStatuses/0/state: {waiting: {reason: PodInitializing}}
 expect:
   finds:
-    - {code: NET023, reason: kube-ovn-no-address-allocated-pod-provider-see}
+    - {code: NET023, says: [cause not established]}
   silent: [OPR012]

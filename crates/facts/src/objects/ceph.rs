@@ -2,6 +2,7 @@
 
 mod filesystem;
 mod ok_to_stop;
+mod pg;
 mod pg_state;
 
 use std::collections::{BTreeMap, HashMap};
@@ -12,6 +13,7 @@ use serde_json::Value;
 
 pub use filesystem::{Compat, FsDump, FsEntry, Mds, MdsMap};
 pub use ok_to_stop::OkToStop;
+pub use pg::{Pg, PgDump};
 
 /// `ceph status`
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -517,36 +519,6 @@ pub struct Pool {
     pub flags_names: String,
     /// The pool's application, `rbd`, and that application's metadata.
     pub application_metadata: BTreeMap<String, Value>,
-}
-
-/// `ceph pg dump pgs_brief`
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub struct PgDump {
-    pub pg_stats: Vec<Pg>,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub struct Pg {
-    /// `2.1f`: the pool, and a number.
-    pub pgid: String,
-    /// `active+clean`
-    pub state: String,
-    /// The OSDs that serve it now. An unfilled slot holds a number that no OSD has.
-    pub acting: Vec<i64>,
-    /// The OSDs that CRUSH chooses for it.
-    pub up: Vec<i64>,
-}
-
-impl Pg {
-    pub fn state(&self) -> PgState {
-        PgState { state_name: self.state.clone(), count: 1 }
-    }
-
-    pub fn pool(&self) -> Option<i64> {
-        self.pgid.split('.').next()?.parse().ok()
-    }
 }
 
 /// `ceph crash ls`: a report of a crash.

@@ -416,7 +416,8 @@ messages:
   - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/daemon/ovs.go
 - id: kube-ovn-no-address-allocated-pod-provider-see
   says: 'no address allocated to pod {pod_ns}/{pod} provider {provider}, please see'
-  means: 'kube-ovn-controller has given pod {pod} no address: it was down when the pod was created, cannot reach the OVN database, or the subnet is full'
+  weak: true
+  means: 'kube-ovn-controller has given pod {pod} no address'
   cure: 'Delete the pod {pod} if kube-ovn-controller is Ready now: the new one gets an address. If it waits too, restart Deployment kube-ovn-controller, which allocates missing addresses when it starts. If that fails, check whether the subnet has free addresses (v4availableIPs) and Service ovn-nb an endpoint.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/{subnet} status.v4availableIPs']
   run:

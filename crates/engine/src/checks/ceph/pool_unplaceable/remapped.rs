@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::room;
+use crate::action::Movement;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::ceph::crush::rule_of;
 use crate::cluster::names::is_name;
@@ -142,10 +143,9 @@ fn of_other_root(
         *root
     ));
     let moves = hosts.iter().map(|it| ceph_command(cluster, &format!("osd crush move {it} root={wanted}")));
-    let moves = Command::disrupts(Vec::from_iter(moves).join(" && "));
+    let moves = Command::disrupts(Vec::from_iter(moves).join(" && ")).moving([Movement::Unpredictable]);
     let moves = if cluster.external { moves.on_external_ceph() } else { moves };
-    let moves =
-        moves.when(format!("if it belongs in root {wanted}, and no host there is the same machine; data may move"));
+    let moves = moves.when(format!("if it belongs in root {wanted}, and no host there is the same machine"));
     let seen = osds.iter().take(4).map(|it| {
         Evidence::ceph("osd tree", format!("osd.{it}: root {root}, host {}", tree.host_of(*it).unwrap_or("none")))
     });

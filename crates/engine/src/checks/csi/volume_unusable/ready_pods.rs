@@ -133,7 +133,10 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
         .filter(|&fault| match fault {
             Fault::Full => !is_of_watch,
             Fault::Damaged => fault.is_of_files(line),
-            Fault::Denied => words.iter().any(|word| WRITES.iter().any(|it| word.starts_with(it))),
+            // Go reports a file that it cannot create as `open`.
+            Fault::Denied => {
+                line.contains("open /") || words.iter().any(|word| WRITES.iter().any(|it| word.starts_with(it)))
+            }
             _ => false,
         })
         .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
@@ -167,6 +170,7 @@ mod tests {
             ("write failed: No space left on device", None),
             ("touch: cannot touch '/data/page': Permission denied", Some(Fault::Denied)),
             (r#"open() "/data/write/a.pdf" failed (13: Permission denied)"#, None),
+            ("cannot save: open /data/a.tmp: permission denied", Some(Fault::Denied)),
             ("du: cannot read directory '/data/private': Permission denied", None),
             ("find: '/data/lost+found': Permission denied", None),
             ("I/O error on GET request for /data/users", None),

@@ -69,7 +69,7 @@ impl Fault {
             }
             Self::Wide | Self::Unsupported if family(at.driver_name()) != Some("cephfs") => return None,
             Self::Full => at.full(why, fix),
-            Self::Denied | Self::Unopened => at.denied(why, fix),
+            Self::Denied | Self::Unopened => return Some(Reason { lacks, ..at.denied(why, fix) }),
             Self::LostAndFound => (why, at.with_directory(fix)),
             Self::NotEmpty => {
                 // A subPath hides what the volume holds, and the application starts empty.
@@ -134,14 +134,15 @@ impl Use<'_> {
     }
 
     /// `why` and `cure` are for a pod without fsGroup.
-    fn denied(&self, why: Text, fix: Text) -> (Text, Remedy) {
+    fn denied(&self, why: Text, fix: Text) -> Reason {
+        let read = |why, remedy| Reason::new(why, remedy, Vec::new());
         if self.has_worked() {
             let fix =
                 say!("find out whether someone has changed the owner of the files, or Ceph has evicted this client");
-            return (say!("access is denied, although this container was Ready before"), Remedy::guided(fix));
+            return read(say!("access is denied, although this container was Ready before"), Remedy::guided(fix));
         }
         if self.user() == Some(0) {
-            return (
+            return read(
                 say!("even root cannot access the files: SELinux, or a mount by another user, blocks it"),
                 self.edited(say!(
                     "Look for SELinux denials on the node. If two pods share the volume, give both the same seLinuxOptions"
@@ -150,24 +151,24 @@ impl Use<'_> {
         }
         let Some(group) = self.pod.spec.security_context.fs_group else {
             let spec = json!({"securityContext": {"fsGroup": self.user().unwrap_or(1000)}});
-            return (why, self.patched(fix, &spec));
+            return read(why, self.patched(fix, &spec));
         };
         match (self.without_group(), &self.policy) {
             (Some(why), Some(Change { place, commands })) => {
                 let remedy = Remedy::proved(say!(
-                    "Set {} to File, so that the driver applies fsGroup to all volumes. Then delete the pod: its volume is remounted",
+                    "Set {} to File, so that the driver applies fsGroup to all volumes. Then delete the pod: its volume is remounted. Any other pod with an fsGroup then changes the group of its volumes' files too, at its next mount",
                     place.clone()
                 ));
-                (
+                read(
                     say!("its user cannot write there: the pod's fsGroup {} is not applied, because {}", group, why),
                     remedy.steps(commands.iter().cloned()).steps((!commands.is_empty()).then(|| delete(self.pod).remounting().after_that())),
                 )
             }
-            (None, _) if self.is_older_than_policy() => (
+            (None, _) if self.is_older_than_policy() => Reason::inferred(
                 say!("its user cannot write there, probably as the volume was mounted before the fsGroupPolicy of its driver changed"),
                 Remedy::proved(say!("delete the pod: its volume is remounted, and given to its fsGroup")).step(delete(self.pod).remounting()),
             ),
-            _ => (
+            _ => Reason::inferred(
                 say!("the files probably belong to another user, and only that user can access them"),
                 self.edited(say!(
                     "Change the files' owner to the pod's user once, with an init container that runs chown -R as root, or run the pod as the user that owns them (runAsUser). Do not change the owner if other workloads use these files"
