@@ -89,7 +89,7 @@ indented-after-no-carrier: {codes: [NET027, OSD007], says: [osd.1 is down]}
 prepare-error-beside-skipped-disk: {codes: [NODE019], says: [something else went wrong], never: [skips disk]}
 tree-and-start-limit: {codes: [OSD007], says: ["on pve-b, probably because ceph-osd@1 has hit its start limit", reset-failed], never: [not established]}
 harmless-phrase-in-a-failed-mount: {codes: [NODE019], says: [ms_mode], never: [patch cephcluster rook-ceph]}
-sandbox-error-names-its-pod: {codes: [NODE019], says: [cause not established, Delete the pod till-6d9c7b5f4-k2x8q], never: [delete pod rook-ceph, probable cause]}
+sandbox-error-names-its-pod: {codes: [NODE019], says: [cause not established, Delete the pod shop/till-6d9c7b5f4-k2x8q], never: [delete pod rook-ceph, probable cause]}
 multus-error-names-its-namespace: {codes: [NODE019], says: [-n shop apply], never: [-n rook-ceph apply]}
 events-without-header: {codes: [NODE019], says: [the fixed address that the pod requests is held]}
 indented-fence-on-one-line: {codes: [NODE019], says: [the CNI plugin ipvlan is not installed]}

@@ -418,7 +418,7 @@ messages:
   says: 'no address allocated to pod {pod_ns}/{pod} provider {provider}, please see'
   weak: true
   means: 'kube-ovn-controller has given pod {pod} no address'
-  cure: 'Delete the pod {pod} if kube-ovn-controller is Ready now: the new one gets an address. If it waits too, restart Deployment kube-ovn-controller, which allocates missing addresses when it starts. If that fails, check whether the subnet has free addresses (v4availableIPs) and Service ovn-nb an endpoint.'
+  cure: 'Delete the pod {pod_ns}/{pod} if kube-ovn-controller is Ready now: the new one gets an address. If it waits too, restart Deployment kube-ovn-controller, which allocates missing addresses when it starts. If that fails, check whether the subnet has free addresses (v4availableIPs) and Service ovn-nb an endpoint.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {disrupts: 'kubectl -n {pod_ns} delete pod {pod}', if: 'if kube-ovn-controller is Ready now'}

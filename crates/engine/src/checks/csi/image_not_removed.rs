@@ -2,11 +2,13 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::csi::ceph_classes;
 use crate::cluster::names::is_name;
+use crate::cluster::unread::is_skipped;
 use crate::cure::commands::data_call;
 use crate::facts::query::volumes::{HeldImage, VolumeList};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, both};
 use crate::findings::inspections::{self, Incomplete};
 use crate::lang::listed;
+use crate::products::ceph_csi::family;
 use crate::say;
 use crate::shell::Effect;
 
@@ -15,7 +17,7 @@ check! {
     /// The RBD image of a deleted volume stays in the trash, and keeps its space.
     ///
     /// # What it looks at
-    /// If a cluster has a StorageClass and a pool has images in its trash: the mgr's tasks that fail to remove one,
+    /// If a cluster has an RBD StorageClass and a pool has images in its trash: the mgr's tasks that fail to remove one,
     /// for half a second, and whether that image has snapshots that were not made through Kubernetes.
     /// An image that a VolumeSnapshot or a clone still needs is no fault. External clusters are not inspected.
     ///
@@ -31,18 +33,24 @@ check! {
     /// # References
     /// ceph-csi: issue 3416. Ceph: src/pybind/mgr/rbd_support/task.py.
     "CSI031" "image-not-removed" Csi,
-    needs: [Discovery, CephClusters, StorageClasses, MonPods],
+    needs: [Discovery, CephClusters, Claims, StorageClasses, MonPods],
     breaks: Advised,
 }
 
 const NOT_LISTED: &str = "the trash was not listed";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (cluster, classes) = (facts.cluster()?, ceph_classes(facts)?);
-    if cluster.external || cluster.without_rook || classes.is_empty() {
+    let (cluster, (pvcs, classes)) = (facts.cluster()?, both(facts.claims(), ceph_classes(facts))?);
+    let has_images = classes.values().any(|it| family(&it.provisioner) == Some("rbd"));
+    if cluster.external || cluster.without_rook || !has_images {
         return Ok(Answered::NotApplicable(NOT_LISTED));
     }
+    let has_volumes = pvcs.iter().any(|it| it.status == "Bound" && classes.contains_key(it.storage_class.as_str()));
     let lists = match facts.volume_lists() {
+        // Only the trash is then not verified.
+        Err(Gap::Unknown(unknown)) if !has_volumes && !is_skipped(&unknown) => {
+            return Ok(Answered::NotApplicable(Incomplete::Volumes.reason()));
+        }
         Err(Gap::Unknown(unknown)) => return Ok(inspections::result(Vec::new(), vec![unknown], false, NOT_LISTED)),
         lists => lists?,
     };

@@ -137,7 +137,7 @@ fn of_other_root(
     let Outside { osds, hosts, root, taken: wanted } = outside;
     let cause = say!("{} is in CRUSH root {}, and the rule takes root {}", names(osds.iter().copied()), *root, *wanted);
     let remedy = Remedy::proved(say!(
-        "move host {} into root {}, or give the pools the root {} if their data belongs there. An OSD takes the location that Rook gives it at every start",
+        "move host {} into root {}, or give the pools the root {} if their data belongs there. Do not move the OSD alone: it returns to its host at every start",
         listed(hosts.iter().copied()),
         *wanted,
         *root

@@ -18,7 +18,7 @@ const PODS: usize = 96;
 /// Words by which an error is that of another machine. The excerpt of a line has `<url>` for any URL.
 const REMOTE: [&str; 4] = ["<url>", " remote ", " sftp", " ssh"];
 /// Words by which a denial is that of a write. A web server is denied reads all the time.
-const WRITES: [&str; 4] = ["touch", "creat", "writ", "mkdir"];
+const WRITES: [&str; 5] = ["touch", "creat", "writ", "sav", "mkdir"];
 const SOURCE_FILES: [&str; 8] = [".go", ".java", ".js", ".php", ".py", ".rb", ".rs", ".ts"];
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
@@ -133,10 +133,7 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
         .filter(|&fault| match fault {
             Fault::Full => !is_of_watch,
             Fault::Damaged => fault.is_of_files(line),
-            // Go reports a file that it cannot create as `open`.
-            Fault::Denied => {
-                line.contains("open /") || words.iter().any(|word| WRITES.iter().any(|it| word.starts_with(it)))
-            }
+            Fault::Denied => words.iter().any(|word| WRITES.iter().any(|it| word.starts_with(it))),
             _ => false,
         })
         .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
@@ -171,6 +168,7 @@ mod tests {
             ("touch: cannot touch '/data/page': Permission denied", Some(Fault::Denied)),
             (r#"open() "/data/write/a.pdf" failed (13: Permission denied)"#, None),
             ("cannot save: open /data/a.tmp: permission denied", Some(Fault::Denied)),
+            ("cannot read key, skipping: open /data/key.pem: permission denied", None),
             ("du: cannot read directory '/data/private': Permission denied", None),
             ("find: '/data/lost+found': Permission denied", None),
             ("I/O error on GET request for /data/users", None),

@@ -166,7 +166,7 @@ impl Use<'_> {
             }
             (None, _) if self.is_older_than_policy() => Reason::inferred(
                 say!("its user cannot write there, probably as the volume was mounted before the fsGroupPolicy of its driver changed"),
-                Remedy::proved(say!("delete the pod: its volume is remounted, and given to its fsGroup")).step(delete(self.pod).remounting()),
+                Remedy::proved(say!("delete the pod: its volume is remounted, and given to its fsGroup. If the new pod is denied too, the files belong to another user")).step(delete(self.pod).remounting()),
             ),
             _ => Reason::inferred(
                 say!("the files probably belong to another user, and only that user can access them"),
