@@ -283,3 +283,8 @@ vpn-table-takes-public-network:
   says: [node2]
   never: [was changed, roll back]
 northd-not-working: {truth: ovn-northd is paused. Both databases have their leader., roots: [OVN001], remedy: resume it, never: [restore]}
+attached-late-and-mount-fails:
+  truth: The attacher was late, and has since attached the volume. ceph-csi 3.12.2 passes ceph-fuse the option nonempty, which it refuses. The provisioner has topology on, which no node reports.
+  roots: [CSI011, CSI010]
+  says: [passes ceph-fuse an option]
+  never: [no csi-attacher]

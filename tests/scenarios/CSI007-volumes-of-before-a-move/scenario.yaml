@@ -16,7 +16,7 @@ add:
   - apiVersion: v1
     kind: Pod
     metadata: {name: reader-6d9f-x2lkp, namespace: apps, creationTimestamp: "2024-07-09T07:38:40Z"}
-    spec: {nodeName: birch-w3, containers: [{name: reader, image: "example.org/reader:1"}]}
+    spec: {nodeName: birch-w1, containers: [{name: reader, image: "example.org/reader:1"}]}
     status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:

@@ -6,12 +6,19 @@ happens:
 - event: {about: Pod/apps/reader-6d9f-x2lkp, reason: FailedMount, since: 11m 48s, last: 21s, count: 5,
     message: "Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[data kube-api-access-k9vnh]: timed out waiting for the condition"}
 add:
+  - path: cluster-scoped-resources/storage.k8s.io/volumeattachments/csi-new.yaml
+    objects:
+      - apiVersion: storage.k8s.io/v1
+        kind: VolumeAttachment
+        metadata: {name: csi-new, creationTimestamp: "2024-07-09T07:38:40Z"}
+        spec: {attacher: rook-ceph.cephfs.csi.ceph.com, nodeName: birch-w1, source: {persistentVolumeName: pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0}}
+        status: {attached: false}
   - path: namespaces/apps/core/pods.yaml
     objects:
       - apiVersion: v1
         kind: Pod
         metadata: {name: reader-6d9f-x2lkp, namespace: apps, creationTimestamp: "2024-07-09T07:38:40Z"}
-        spec: {nodeName: birch-w3, containers: [{name: reader, image: "example.org/reader:1"}]}
+        spec: {nodeName: birch-w1, containers: [{name: reader, image: "example.org/reader:1"}]}
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:

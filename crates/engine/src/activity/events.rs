@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 
 use crate::check::{Activity, ObjectRef};
+use crate::cluster::csi::events::is_attached_since;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{Event, Pod};
 use crate::status::message;
@@ -39,7 +40,11 @@ pub(crate) fn of_event(facts: &Facts<'_>, event: &Event) -> Result<Activity, Gap
     let is_past = match event.reason.as_str() {
         "FailedScheduling" => !pod.spec.node_name.is_empty(),
         // The kubelet mounts the volumes before it creates the sandbox. Mounts are repeated, to refresh ConfigMaps.
-        "FailedCreatePodSandBox" | "FailedAttachVolume" => pod.has_sandbox(),
+        "FailedCreatePodSandBox" => pod.has_sandbox(),
+        "FailedAttachVolume" => {
+            pod.has_sandbox()
+                || is_attached_since(pod, event, optional(facts.fresh().attachments())?.unwrap_or_default())
+        }
         "FailedMount"
             if is_mount_error_over(pod, event, optional(facts.fresh().mount_events())?.into_iter().flatten()) =>
         {

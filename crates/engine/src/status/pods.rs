@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use super::error::Error;
 use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
+use crate::cluster::csi::events::is_attached_since;
 use crate::cluster::kube::pods::{bound_to, scheduler_evidence, status_evidence, unschedulable};
 use crate::cluster::node::hostnames::bound_node;
 use crate::cluster::node::maintenance::in_maintenance;
@@ -94,8 +95,12 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     let mut reads = Reads::default();
     let events = [facts.mount_events(), facts.attach_events(), facts.sandbox_events()]
         .map(|it| reads.take(it).unwrap_or_default());
+    let events @ [_, attaches, _] = reads.finish(events)?;
+    let has_failed_attach = attaches.iter().any(|it| it.involved_object.name == pod.metadata.name);
+    let attachments = if has_failed_attach { optional(facts.fresh().attachments())?.unwrap_or_default() } else { &[] };
     // The kubelet reports a volume that another node is still releasing.
-    let events = reads.finish(events)?.into_iter().flatten().filter(|it| !it.message.contains("Multi-Attach error"));
+    let events = events.into_iter().flatten().filter(|it| !it.message.contains("Multi-Attach error"));
+    let events = events.filter(|it| !is_attached_since(pod, it, attachments));
     let state = if pod.spec.node_name.is_empty() { "Pending" } else { "ContainerCreating" };
     match Error::of_events(facts, &pod.metadata, events) {
         // If the install is stuck, the CephCluster has failed, and not its toolbox.

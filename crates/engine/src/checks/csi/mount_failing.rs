@@ -14,7 +14,9 @@ use crate::check::Basis;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Proof, Remedy, Severity};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
-use crate::cluster::csi::events::{UNMOUNTED, current, is_of, known_error, subject, unmounted, volume_of};
+use crate::cluster::csi::events::{
+    UNMOUNTED, current, is_attached_since, is_of, known_error, subject, unmounted, volume_of,
+};
 use crate::cluster::csi::pending_mounts::{bound_to, mounting};
 use crate::cluster::csi::{attaches, ceph_classes, driver_object, filesystem, is_exclusive};
 use crate::cluster::names::{class_objects, grouped, name_some};
@@ -140,6 +142,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
             .iter()
             .copied()
             .filter(|it| is_of(it, &pod.metadata) && !is_mount_error_over(pod, it, events.iter().copied()))
+            .filter(|it| !is_attached_since(pod, it, attachments))
             .collect();
 
         if events.is_empty() {

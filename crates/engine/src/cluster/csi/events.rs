@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ceph_classes;
 use crate::cluster::names::grouped;
-use crate::facts::tables::VolumeRow;
+use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Claim, Event, Meta, Pod, StorageClass};
@@ -74,6 +74,14 @@ pub(crate) fn quoted_after<'m>(message: &'m str, words: &str) -> Option<&'m str>
 pub(crate) fn volume_of<'v>(event: &Event, volumes: &'v [VolumeRow]) -> Option<&'v VolumeRow> {
     let name = quoted_after(&event.message, "for volume \"")?;
     volumes.iter().find(|row| row.name == name)
+}
+
+/// Whether this is a failed attach of a volume that is attached to the pod's node now.
+pub(crate) fn is_attached_since(pod: &Pod, event: &Event, attachments: &[AttachmentRow]) -> bool {
+    let volume = quoted_after(&event.message, "for volume \"").filter(|_| event.reason == "FailedAttachVolume");
+    volume.is_some_and(|name| {
+        attachments.iter().any(|it| it.attached && it.volume == name && it.node == pod.spec.node_name)
+    })
 }
 
 /// The volumes of PVCs that a pod waits for, as the kubelet names them while it does.
