@@ -9,6 +9,7 @@ use crate::check::Text;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable};
 use crate::checks::csi::mount_hangs::mounts;
 use crate::cluster::ceph::gateways::{ready_gateway, store_of};
+use crate::cluster::csi::events::is_attached_since;
 use crate::cluster::csi::node_mounts::on_node;
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::cluster::unread::is_unavailable;
@@ -205,7 +206,11 @@ fn of_volume(facts: &Facts<'_>, pod: &Pod, name: &str) -> Result<Conclusion, Gap
     let events = warnings(facts, kinds::POD.kind, &pod.metadata);
     let ((mounts, error), events) = both(both(optional(read.clone()), optional(logged.clone())), events)?;
     let mount = mounts.and_then(|all| all.iter().find(|it| it.pod_uid == pod.metadata.uid && it.volume == *volume));
-    let failed_mount = events.iter().rfind(|it| pod.is_starting() && it.message.contains(volume.as_str()));
+    let has_failed_attach = events.iter().any(|it| it.reason == "FailedAttachVolume");
+    let attachments = if has_failed_attach { optional(facts.attachments())?.unwrap_or_default() } else { &[] };
+    let failed_mount = events.iter().rfind(|it| {
+        pod.is_starting() && it.message.contains(volume.as_str()) && !is_attached_since(pod, it, attachments)
+    });
     let about = |text: &str| say!("PVC {} on {}: {}", name, node, text);
     match (mount, error.flatten(), failed_mount) {
         (Some(mount), ..) if !mounts::works(mount) => {

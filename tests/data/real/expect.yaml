@@ -284,7 +284,7 @@ vpn-table-takes-public-network:
   never: [was changed, roll back]
 northd-not-working: {truth: ovn-northd is paused. Both databases have their leader., roots: [OVN001], remedy: resume it, never: [restore]}
 attached-late-and-mount-fails:
-  truth: The attacher was late, and has since attached the volume. ceph-csi 3.12.2 passes ceph-fuse the option nonempty, which it refuses. The provisioner has topology on, which no node reports.
+  truth: The attacher was late, and has since attached the volume. The image tags are not what runs. ceph-csi 3.12.2 passes ceph-fuse the option nonempty, which it refuses. csi-provisioner ignores its flag Topology=false, and no node reports a topology.
   roots: [CSI011, CSI010]
   says: [passes ceph-fuse an option]
   never: [no csi-attacher]

@@ -3,7 +3,7 @@
 pub(crate) mod applications;
 pub mod config;
 pub mod csi_plugins;
-pub(crate) mod events;
+pub mod events;
 pub(crate) mod failing_apps;
 pub(crate) mod fault;
 pub mod node_mounts;

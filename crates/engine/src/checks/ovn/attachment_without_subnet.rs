@@ -58,10 +58,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = lost.into_iter().filter_map(|(attachment, provider)| {
         let refusal = format!("provider {provider} not bind to any subnet");
         let refused = Vec::from_iter(failed.iter().flat_map(|it| &it.groups).filter(|it| it.error.contains(&refusal)));
-        // The Subnet of a new NAD may still be applied, unless a pod already fails for it.
         let is_alike = |it: &Subnet| it.spec.provider.trim_end_matches(".ovn") == provider.trim_end_matches(".ovn");
-        let free = Vec::from_iter(free.iter().copied().filter(|it| is_old(attachment) || is_alike(it)));
-        let found = (is_old(attachment) || !refused.is_empty()).then(|| finding(attachment, provider, &free))?;
+        let (meant, others): (Vec<&Subnet>, Vec<&Subnet>) =
+            free.iter().copied().partition(|it| is_old(attachment) || is_alike(it));
+        // The Subnet of a new NAD may still be applied, unless a pod already fails for it.
+        let found = (is_old(attachment) || !refused.is_empty()).then(|| finding(attachment, provider, &meant))?;
+        let found = found.evidence(others.into_iter().take(4).map(provider_of));
         let found = if refused.is_empty() { found } else { found.denies(State::Attachment) };
         Some(found.at(refused.iter().map(|it| Place::node(&it.node))))
     });

@@ -77,8 +77,11 @@ pub(crate) fn volume_of<'v>(event: &Event, volumes: &'v [VolumeRow]) -> Option<&
 }
 
 /// Whether this is a failed attach of a volume that is attached to the pod's node now.
-pub(crate) fn is_attached_since(pod: &Pod, event: &Event, attachments: &[AttachmentRow]) -> bool {
-    let volume = quoted_after(&event.message, "for volume \"").filter(|_| event.reason == "FailedAttachVolume");
+pub fn is_attached_since(pod: &Pod, event: &Event, attachments: &[AttachmentRow]) -> bool {
+    // A VolumeAttachment stays `attached` for as long as its detach fails.
+    let is_failed_attach = event.message.starts_with("AttachVolume.Attach failed")
+        && !event.message.contains("volume attachment is being deleted");
+    let volume = quoted_after(&event.message, "for volume \"").filter(|_| is_failed_attach);
     volume.is_some_and(|name| {
         attachments.iter().any(|it| it.attached && it.volume == name && it.node == pod.spec.node_name)
     })
