@@ -318,7 +318,7 @@ fn role_without_snapshot_contents_keeps_its_exit_status() {
     fixture.double.deny("list", "volumesnapshotcontents");
     let ran = fixture.run("diagnose");
     assert_eq!(ran.code, Some(0), "{ran:?}");
-    assert!(ran.says("not verified: VolumeSnapshots"), "{ran:?}");
+    assert!(ran.says("not verified: RBD trash, VolumeSnapshots"), "{ran:?}");
 }
 
 #[test]

@@ -36,9 +36,10 @@ pub(super) fn find<'s>(
     central: &[Pod],
     log: Option<(&str, &'s Log)>,
 ) -> Result<(Option<Finding>, Vec<Unknown>), Gap> {
-    let rows = optional(unwell_cluster_pods(&facts.fresh()));
+    let rows = unwell_cluster_pods(&facts.fresh()).settled();
     let (rows, (mut lost, mut unread)) = both(rows, logged(facts, log.map(|(_, it)| it)))?;
-    let rows = rows.unwrap_or_default();
+    let (rows, unlisted) = rows.unwrap_or_else(|unknown| (Vec::new(), vec![unknown]));
+    unread.extend(unlisted);
     // Without a leader the database is the fault, and a new pod would get no port either.
     let leader = central.iter().find(|it| leads(it, "ovn-nb-leader"));
     let Some(leader) = leader.filter(|_| !lost.is_empty() || !rows.is_empty()) else { return Ok((None, unread)) };
@@ -63,15 +64,16 @@ pub(super) fn find<'s>(
     Ok((finding(facts, leader, (ns, log.map_or("", |(pod, _)| pod)), lost)?, unread))
 }
 
-/// Rook's pods on the pod network, if one of them or a request to Ceph has a symptom.
-fn unwell_cluster_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
+/// Rook's pods on the pod network, if one of them or a request to Ceph has a symptom, and the lists that were not read.
+fn unwell_cluster_pods<'s>(facts: &Facts<'s>) -> Result<(Vec<&'s PodRow>, Vec<Unknown>), Gap> {
     let ((pods, operator), (nodes, waits)) =
         both(both(rook_pods(facts), facts.operator_pods()), both(facts.nodes(), optional(waits_for_network(facts))))?;
     let has_port = |row: &&PodRow| {
         ["Running", "CrashLoopBackOff"].contains(&row.status.as_str()) && nodes.iter().all(|it| it.address != row.ip)
     };
     let rows = Vec::from_iter(pods.rows.into_iter().chain(operator).filter(has_port));
-    Ok(if waits == Some(true) || rows.iter().any(|it| !it.is_well()) { rows } else { Vec::new() })
+    let has_symptom = waits == Some(true) || rows.iter().any(|it| !it.is_well());
+    Ok((if has_symptom { rows } else { Vec::new() }, pods.blind))
 }
 
 fn runs(pod: &Pod) -> bool {
