@@ -175,6 +175,10 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
     // Earlier captures lack the PVC and PV of a pod that has only just begun to wait.
     ("CSI011-waits-after-a-change", "CSI011", "PersistentVolumeClaim "),
     ("CSI011-waits-after-a-change", "CSI011", "PersistentVolume "),
+    // Earlier roles and captures lack them. The report lists the VolumeSnapshots as not verified.
+    ("CSI030-snapshot-missing", "CSI030", "volumesnapshotcontents"),
+    // Earlier captures lack them, so the check does not apply, and gives that reason.
+    ("NET028-sandbox-hangs-without-an-event", "NET028", "clusterrolebindings"),
     // The roles of earlier versions cannot read Jobs, so the PVC is reported after its deadline.
     ("finished-job-holds-claim", "CSI020", "Job export"),
     // Users are listed across namespaces only where the role allows it. ACC002 reports the denied read.

@@ -7,7 +7,7 @@ use crate::cluster::net::daemon_rows;
 use crate::cluster::ovn::app_of;
 use crate::cure::refusal::bind;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::findings::sandbox::failures;
 use crate::objects::kube::{ClusterRole, ClusterRoleBinding};
 use crate::products::kube_ovn::CNI;
@@ -45,10 +45,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Vec::from_iter(sets.iter().filter_map(|it| Some((it, role(&it.spec.template.spec.service_account_name)?))));
     let is_down = sets.iter().any(|(it, _)| it.status.number_ready < it.status.desired_number_scheduled);
     // whereabouts waits two minutes for its Lease before it reports an error.
-    let daemons = if sets.is_empty() { None } else { optional(daemon_rows(&facts.fresh()))? };
+    let daemons = if sets.is_empty() { None } else { Some(daemon_rows(&facts.fresh()).settled()?) };
+    let (daemons, unlisted) = daemons.transpose().map_or_else(|unknown| (None, Some(unknown)), |rows| (rows, None));
     let waits = |it: &&PodRow| it.is_starting() && it.ip.is_empty() && !it.has_started_within(time::FIRST_RETRIES);
     if sets.is_empty() || (failures.groups.is_empty() && !is_down && !daemons.iter().flatten().any(waits)) {
-        return Ok(Answered::passed().blind(failures.blind.into_iter().filter(|_| !sets.is_empty())));
+        return Ok(Answered::passed().blind(failures.blind.into_iter().filter(|_| !sets.is_empty()).chain(unlisted)));
     }
     // The controller of Kube-OVN is a Deployment beside its agents.
     let controller =
